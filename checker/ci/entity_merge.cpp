@@ -12,6 +12,7 @@
 #include "checker/liveness/progress.h"
 #include "checker/refine/verdict_builder.h"
 #include "checker/report/basis.h"
+#include "checker/report/doubted_violation.h"
 #include "checker/report/json/entity_json.h"
 #include "checker/report/required_coverage.h"
 #include "trace/value/accepted_doubts.h"
@@ -222,6 +223,18 @@ class EntityMerger {
     });
   }
 
+  // Each shard has weighed its own violations against the others, and knows the order of the log's parts.
+  [[nodiscard]] trace::Doubts DoubtsOfSomeShards() const {
+    trace::Doubts doubts;
+    for (const EntityShard& shard : shards_) {
+      std::ranges::copy_if(shard.doubts, std::back_inserter(doubts), [&](const trace::Doubt& doubt) {
+        return std::ranges::any_of(shards_,
+                                   [&](const auto& one) { return std::ranges::count(one.doubts, doubt) == 0; });
+      });
+    }
+    return doubts;
+  }
+
   // This and the next return the check whose other fields are kept.
   Json DecideByCause(const EntityCause& cause) {
     Json json = *first_checks_.at(cause.title);
@@ -243,6 +256,9 @@ class EntityMerger {
                                               : cause.verdict == Verdict::kInconclusive ? FindShard(&EntityShard::limit)
                                                                                         : nullptr;
     if (limit != nullptr) refine::VerdictBuilder::HitLimit(result_, *limit, std::nullopt);
+    if (auto of_doubts =
+            report::FindExplainingDoubts(result_, &entities_, DoubtsOfSomeShards(), shards_.front().accepted_doubts))
+      refine::VerdictBuilder::HitLimit(result_, std::move(*of_doubts), std::nullopt);
     if (cause.verdict != Verdict::kViolates || result_.verdict == Verdict::kViolates) return json;
     json.update({{"complete", false}, {"check", nullptr}, {"open_arguments", Json::array()}});
     for (Json& explanation : json["explanations"]) explanation.update({{"proved", false}, {"repairs", Json::array()}});

@@ -434,7 +434,6 @@ void EntityChecker::AddCounts(Tally& tally) {
             .ignored = side_.mapping().ignored(),
             .audit = side_.mapping().audit().Save(),
             .doubts = mapper.Doubts(),
-            .may_check_error_text = mapper.line_doubts().may_check_error_text(),
             .has_observed = vacuity.has_observed};
 }
 

@@ -446,10 +446,9 @@ void EntityPass::Conclude() {
                                 "LineTime did not count the pause after the checkpoint");
   if (router_.state().scale_ns.value_or(0) != 0) {
     result_.doubts.emplace_back(
-        trace::DoubtKind::kCheckpoint,
+        trace::DoubtKind::kShiftedTime,
         "the times of this checkpoint lack the dates or zones of the log, so LineTime is shifted to "
-        "continue them, and a pause of days or a change of zone before it was not counted; to "
-        "count those, check the whole log without --resume");
+        "continue them, and a pause of days or a change of zone before it was not counted");
   }
   for (const std::string& file : position_->MissingFiles()) {
     result_.doubts.push_back(

@@ -32,12 +32,14 @@ std::optional<Doubt> TimeTies::Finish() const {
   if (!first_tie_ || has_other_order_) return std::nullopt;
   if (time_count_ == 1 && !has_late_step_ && instant_count_ == operation_count_)
     return Doubt(DoubtKind::kEqualTimes, *first_tie_,
-                 "all times are equal, so they order nothing; they were rounded, or the run is shorter than a tick");
+                 "all times are equal, so they order nothing; they were rounded, or the run is shorter than a tick")
+        .WithKey("tie");
   const std::uint64_t tied_count = tied_count_ + (has_tie_ && instant_count_ > 1 ? instant_count_ : 0);
   if (2 * tied_count <= operation_count_) return std::nullopt;
   return Doubt(DoubtKind::kEqualTimes, *first_tie_,
                std::to_string(tied_count) + " of " + std::to_string(operation_count_) +
-                   " operations start and end at the same time as another one, so the times do not order them");
+                   " operations start and end at the same time as another one, so the times do not order them")
+      .WithKey("tie");
 }
 
 }  // namespace kelpie::trace::order

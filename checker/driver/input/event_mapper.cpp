@@ -135,8 +135,7 @@ EventMapper::Mapped EventMapper::MapNoted(const trace::Event& event, observe::Li
   if (!continuation.is_record()) return mapped;
   const OtherReadings readings(use_, [&](const trace::Event& reading) { return Try(reading, place); });
   if (continuation.role != trace::file::Continuation::Role::kRecord && mapped.value().terms.is_mapped)
-    line_doubts_.NoteUnprefixed(continuation.role, line_doubts_.has_unprefixed_step() || readings.IsTaken(line),
-                                DoubtPlaceOf(place));
+    line_doubts_.NoteUnprefixed(line_doubts_.has_unprefixed_step() || readings.IsTaken(line), DoubtPlaceOf(place));
   // The notes of an operation are those of its call, which was asked about them.
   if (event.log->call_line != 0) return mapped;
   if (const auto tie = trace::file::TimeTieOf(event); tie && !mapped.value().event.claims.empty()) {

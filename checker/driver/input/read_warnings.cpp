@@ -30,24 +30,6 @@ std::optional<trace::Doubt> TakeDoubt(refine::CheckResult& result, trace::DoubtK
   return taken;
 }
 
-refine::LimitReached Withdraw(refine::CheckResult& result, const trace::Doubt& doubt, std::string cause) {
-  const bool is_reading = doubt.is(trace::DoubtKind::kContinuedLine) || doubt.is(trace::DoubtKind::kMissingPart) ||
-                          doubt.is(trace::DoubtKind::kLostLines);
-  refine::LimitReached limit{is_reading ? "readings" : "orders", 0, std::string(doubt.cure), std::move(cause)};
-  // An error too may come of an event that is still missing.
-  const bool is_unproved = doubt.is(trace::DoubtKind::kUnfinishedTrace) ? refine::DependsOnOrder(result)
-                                                                        : result.verdict == refine::Verdict::kViolates;
-  if (is_unproved) refine::VerdictBuilder::HitLimit(result, limit, result.failed_at);
-  return limit;
-}
-
-void WithdrawViolationIfMisordered(refine::CheckResult& result) {
-  const auto doubt = std::ranges::find_if(result.doubts, [](const trace::Doubt& one) {
-    return one.is(trace::DoubtKind::kRunsBackwards) || one.is(trace::DoubtKind::kTimeGoesBack);
-  });
-  if (doubt != result.doubts.end()) Withdraw(result, *doubt, "the time stamps contradict the order of the lines");
-}
-
 void WarnOfUnrecordedEvents(const EventStream& events, bool is_start_assumed, refine::CheckResult& result) {
   if (const auto& place = events.first_loss())
     result.AddDoubt({trace::DoubtKind::kLostEvents, *place, "events were lost here, and nothing shows what they did"});
@@ -99,9 +81,12 @@ void WarnOfUnknownEnd(const std::string& path, const EventStream& events, refine
 }
 
 void WithdrawViolationOfPrefix(refine::CheckResult& result) {
-  trace::Doubt doubt(trace::DoubtKind::kUnfinishedTrace, "");
-  doubt.cure = "a later event or the end of each node, or a check without --follow";
-  Withdraw(result, doubt, "a node that has not ended may still log an event that comes before this one");
+  // An error too may come of an event that is still missing.
+  if (!refine::DependsOnOrder(result)) return;
+  refine::VerdictBuilder::HitLimit(result,
+                                   {"orders", 0, "a later event or the end of each node, or a check without --follow",
+                                    "a node that has not ended may still log an event that comes before this one"},
+                                   result.failed_at);
 }
 
 void ListUnreadDigest(const trace::Header& header, refine::CheckResult& result) {

@@ -19,13 +19,6 @@ void AddReadWarnings(const trace::file::ReadWarnings& warnings, refine::CheckRes
 // Removes the doubts of that kind, and returns the first of them.
 std::optional<trace::Doubt> TakeDoubt(refine::CheckResult& result, trace::DoubtKind kind);
 
-// Makes a violation inconclusive, because it may rest on what the doubt is about. Returns the limit that says so, also
-// if the verdict is another. It does not add the doubt.
-refine::LimitReached Withdraw(refine::CheckResult& result, const trace::Doubt& doubt, std::string cause);
-
-// A violation that depends on the order of the lines is not proved if their time stamps contradict that order.
-void WithdrawViolationIfMisordered(refine::CheckResult& result);
-
 // Events that were lost, or that others name as their cause and no file holds. The check may invent steps for them.
 void WarnOfUnrecordedEvents(const EventStream& events, bool is_start_assumed, refine::CheckResult& result);
 

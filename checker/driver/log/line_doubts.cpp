@@ -4,9 +4,8 @@
 
 namespace kelpie::driver {
 
-void LineDoubts::NoteUnprefixed(trace::file::Continuation::Role role, bool is_step, const trace::Place& place) {
+void LineDoubts::NoteUnprefixed(bool is_step, const trace::Place& place) {
   ++unprefixed_count_;
-  has_step_after_error_ = has_step_after_error_ || (is_step && role == trace::file::Continuation::Role::kAfterError);
   if (is_step && !has_unprefixed_step()) first_unprefixed_ = place;
 }
 

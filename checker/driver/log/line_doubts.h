@@ -26,7 +26,7 @@ class LineDoubts {
   void NoteTaken() { ++taken_count_; }
   // That line lacks the prefix of the record before it.
   // `is_step`: the rule does not just take any line. Once there is such a step, it does not matter.
-  void NoteUnprefixed(trace::file::Continuation::Role role, bool is_step, const trace::Place& place);
+  void NoteUnprefixed(bool is_step, const trace::Place& place);
   [[nodiscard]] bool has_unprefixed_step() const { return first_unprefixed_.line > 0; }
   // A line was kept from the rules. `is_wanted`: a rule would take it, and IgnoredLines does not describe it.
   void NoteContinuation(trace::file::Continuation::Role role, bool is_wanted, const trace::Place& place);
@@ -35,8 +35,6 @@ class LineDoubts {
 
   // Whether rules have taken both lines that lack the prefix and others. If all lack it, the program prints its steps.
   [[nodiscard]] bool has_doubtful_step() const { return has_unprefixed_step() && unprefixed_count_ < taken_count_; }
-  // Whether one of those follows an error, whose description it may well be.
-  [[nodiscard]] bool may_check_error_text() const { return has_doubtful_step() && has_step_after_error_; }
   [[nodiscard]] trace::Doubts OfContinuedLines() const;
   [[nodiscard]] trace::Doubts WithoutDeclared(trace::Doubts doubts) const;
 
@@ -55,7 +53,6 @@ class LineDoubts {
   std::uint64_t taken_count_ = 0;
   std::uint64_t unprefixed_count_ = 0;
   trace::Place first_unprefixed_;
-  bool has_step_after_error_ = false;
   std::optional<trace::Place> first_wanted_;  // that no frame follows
   std::map<std::string, Block> open_blocks_;  // by file
   std::map<trace::DoubtKind, Declared> declared_;

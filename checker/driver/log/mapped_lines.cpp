@@ -9,7 +9,6 @@
 #include "trace/file/json_write.h"
 #include "trace/file/raw_text.h"
 #include "trace/file/run.h"
-#include "trace/value/accepted_doubts.h"
 #include "trace/value/doubt_kind.h"
 
 namespace kelpie::driver {
@@ -59,14 +58,6 @@ void QuoteFailedLine(report::CheckCase& c, const trace::file::ReaderOptions& opt
   c.line_text = has_failed && r.failed_at ? LineOf(*r.failed_at, options) : "";
   const refine::EventReference* const since = has_failed ? report::OldestObligation(c) : nullptr;
   c.obligation_line = since != nullptr ? LineOf(*since, options) : "";
-}
-
-std::optional<refine::LimitReached> AddLineDoubts(const trace::Doubts& doubts, bool may_check_error_text,
-                                                  const CheckOptions& options, refine::CheckResult& result) {
-  AddReadWarnings(doubts, result);
-  const trace::Doubt doubt(trace::DoubtKind::kContinuedLine, "");
-  if (!may_check_error_text || trace::IsAccepted(options.accepted_doubts, doubt.code)) return std::nullopt;
-  return Withdraw(result, doubt, "a checked line may only continue the record before it");
 }
 
 void AddAudit(observe::MappingAudit& audit, const tla::SourceMap& sources, refine::CheckResult& result) {

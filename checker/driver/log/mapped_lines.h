@@ -21,14 +21,6 @@ void QuoteFailedLine(report::CheckCase& c, const trace::file::ReaderOptions& opt
 // Such a line looks as if a rule took it, so the user must learn that it was not checked.
 void WarnOfExcludedLines(report::CheckCase& c, const tla::SourceMap& sources);
 
-// Adds the doubts about the lines that the mapper has read. A violation that may rest on a line which is no record
-// becomes inconclusive; the result is then that of Withdraw.
-std::optional<refine::LimitReached> AddLineDoubts(const trace::Doubts& doubts, bool may_check_error_text,
-                                                  const CheckOptions& options, refine::CheckResult& result);
-inline void AddLineDoubts(const EventMapper& mapper, const CheckOptions& options, refine::CheckResult& result) {
-  AddLineDoubts(mapper.Doubts(), mapper.line_doubts().may_check_error_text(), options, result);
-}
-
 // Adds what the verdict rests on, and the warnings of the audit.
 void AddAudit(observe::MappingAudit& audit, const tla::SourceMap& sources, refine::CheckResult& result);
 

@@ -12,6 +12,7 @@
 #include "checker/driver/input/read_warnings.h"
 #include "checker/driver/log/mapped_lines.h"
 #include "checker/refine/verdict_builder.h"
+#include "checker/report/doubted_violation.h"
 #include "checker/report/phrases.h"
 #include "trace/value/accepted_doubts.h"
 #include "trace/value/doubt_kind.h"
@@ -66,7 +67,7 @@ void AuditClocks(Audited& a) {
 }
 
 void AuditLines(Audited& a) {
-  a.withdrawal = AddLineDoubts(a.of_lines, a.may_check_error_text, a.input.options(), a.c.result);
+  AddReadWarnings(a.of_lines, a.c.result);
   WarnOfExcludedLines(a.c, *a.c.sources);
 }
 
@@ -148,17 +149,12 @@ void AuditRequiredEnd(Audited& a) {
       refine::LimitReached{NameOf(refine::LimitKind::kEnd), 0, "without --require-end", trace::PrintableLine(cause)});
 }
 
-bool IsViolatedOnlyByEnd(const refine::CheckResult& result) {
-  return result.verdict == refine::Verdict::kViolates && result.explanations.empty() &&
-         std::ranges::none_of(result.liveness, [](const liveness::PropertyProgress& one) { return one.at > 0; });
-}
-
 void AuditAssumedEnd(Audited& a) {
   if (!a.input.options().budget.assumes_end || a.input.options().at > 0) return;
   if (!HasCutOffLine(a.of_reader, a.input.options())) return;
   // A check by entity has not assumed the end then, so its violations have other causes.
   const bool is_by_entity = a.side.mapping && a.side.mapping->entities() != nullptr;
-  if (!(is_by_entity ? IsWholePass(a) && a.has_pending_entity : IsViolatedOnlyByEnd(a.c.result))) return;
+  if (!(is_by_entity ? IsWholePass(a) && a.has_pending_entity : report::IsViolatedOnlyByEnd(a.c.result))) return;
   a.c.result.failed_at.reset();
   refine::VerdictBuilder::LeaveUndecided(
       a.c.result, refine::LimitReached{NameOf(refine::LimitKind::kEnd), 0, "--accept-doubt cut-off"});
@@ -204,7 +200,6 @@ void AuditInputOfWholeLog(Audited& audited) {
   if (const std::unique_ptr<EventMapper>& mapper = audited.side.mapper) {
     audited.of_reader = mapper->line_doubts().WithoutDeclared(audited.of_reader);
     audited.of_lines = mapper->Doubts();
-    audited.may_check_error_text = mapper->line_doubts().may_check_error_text();
   }
   RunAudits(Engine::Kind::kWholeLog, AuditStage::kInput, audited);
 }

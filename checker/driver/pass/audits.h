@@ -32,10 +32,7 @@ struct Audited {
   // For kInput:
   bool has_seen_all = false;  // `events` has had every event of the run
   trace::Doubts of_reader = {};
-  trace::Doubts of_lines = {};        // as EventMapper::Doubts
-  bool may_check_error_text = false;  // as in LineDoubts
-  // An audit sets it, whatever the verdict: the limit that leaves any violation of this log unproved.
-  std::optional<refine::LimitReached> withdrawal = {};
+  trace::Doubts of_lines = {};      // as EventMapper::Doubts
   bool has_pending_entity = false;  // for kInput
 };
 

@@ -113,7 +113,7 @@ std::optional<Alternative> WithOlderParts(LogSurvey& survey, const Attempt& atte
   reading.stamp_order = nullptr;  // it knows a log by its oldest part
   return Alternative{std::move(reading),
                      {trace::DoubtKind::kMissingPart,
-                      {.file = survey.path()},
+                      {.file = survey.path(), .line = 1},
                       FileNameOf(parts.back()) + " is named like an older part of this log, and was not read; with " +
                           (parts.size() == 1 ? "it" : "the " + std::to_string(parts.size()) + " older parts")}};
 }

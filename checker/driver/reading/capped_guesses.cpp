@@ -3,7 +3,6 @@
 #include <algorithm>
 #include <utility>
 
-#include "checker/driver/input/read_warnings.h"
 #include "checker/driver/reading/alternatives.h"
 #include "checker/driver/reading/second_check.h"
 #include "trace/file/log/related_logs.h"
@@ -26,9 +25,7 @@ void DoubtCappedGuesses(LogSurvey& survey, Attempt& attempt) {
     trace::Doubt doubt = cap.DoubtAt({.file = survey.path()});
     doubt.cure = cure;
     for (report::CheckCase& c : attempt.cases) {
-      if (!IsDecided(c.result)) continue;
-      Withdraw(c.result, doubt, "another reading of the log was not checked");
-      c.result.AddDoubt(doubt);
+      if (IsDecided(c.result)) c.result.AddDoubt(doubt);
     }
   };
   const observe::OpenChoices& choices = attempt.open_choices;
@@ -42,16 +39,19 @@ void DoubtCappedGuesses(LogSurvey& survey, Attempt& attempt) {
 
 void DoubtCappedReading(const refine::CheckResult& other, refine::CheckResult& result) {
   if (!ViolatesByOrder(result) || !ViolatesByOrder(other)) return;
-  for (const trace::Doubt& doubt : other.doubts) {
-    if (IsOrderingCap(doubt)) result.AddDoubt(doubt);
+  for (trace::Doubt doubt : other.doubts) {
+    if (!IsOrderingCap(doubt)) continue;
+    doubt.is_note = false;
+    result.AddDoubt(std::move(doubt));
   }
 }
 
 void DropCapsThatOnlyOrder(Attempt& attempt) {
   for (report::CheckCase& c : attempt.cases) {
-    if (ViolatesByOrder(c.result) || std::ranges::none_of(c.result.doubts, IsOrderingCap)) continue;
+    if (std::ranges::none_of(c.result.doubts, IsOrderingCap)) continue;
     trace::Doubts doubts = c.result.doubts;
-    std::erase_if(doubts, IsOrderingCap);
+    if (!ViolatesByOrder(c.result)) std::erase_if(doubts, IsOrderingCap);
+    for (trace::Doubt& doubt : doubts) doubt.is_note = doubt.is_note && !IsOrderingCap(doubt);
     c.result.SetDoubts(std::move(doubts));
   }
 }

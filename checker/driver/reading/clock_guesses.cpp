@@ -11,7 +11,6 @@
 #include <utility>
 #include <vector>
 
-#include "checker/driver/input/read_warnings.h"
 #include "checker/driver/reading/alternatives.h"
 #include "checker/driver/reading/second_check.h"
 #include "trace/file/log/line_time.h"
@@ -241,9 +240,7 @@ void DoubtRepeatedHour(const LogSurvey& survey, Attempt& attempt) {
     // WithLooserStamps has tested the other orders of a whole check, but no other times.
     const bool may_be_false =
         ReadsLineTime(reader) ? Violates(c.result) : !survey.may_check_again() && ViolatesByOrder(c.result);
-    if (!Conforms(c.result) && !may_be_false) continue;
-    c.result.AddDoubt(doubt);
-    Withdraw(c.result, doubt, "the stamps repeat an hour");
+    if (Conforms(c.result) || may_be_false) c.result.AddDoubt(doubt);
   }
 }
 
@@ -286,20 +283,15 @@ void DoubtUnknownZone(LogSurvey& survey, Attempt& attempt) {
   if (MayTryOtherZone(survey, attempt) && !reads_line_time && zones.OverlapMore(zones.LikelyShift()) &&
       zones.FindUnconfirmed(zones.LikelyShift()).empty())
     return;
-  const trace::Doubt doubt = zones.DoubtOf(trace::DoubtKind::kMissingZone, paths,
-                                           ", although they then neither begin nor end with the other logs");
-  trace::Doubt remedy = doubt;
-  const std::string cure =
-      std::string(doubt.cure) + "; or give --accept-doubt " + doubt.code + " if it is " + zones.ZoneText(0);
-  remedy.cure = cure;
+  trace::Doubt doubt = zones.DoubtOf(trace::DoubtKind::kMissingZone, paths,
+                                     ", although they then neither begin nor end with the other logs");
+  doubt.cure += "; or give --accept-doubt " + doubt.code + " if it is " + zones.ZoneText(0);
   const auto names_zone = [&](const trace::Doubt& one) {
-    return one.is(trace::DoubtKind::kStampOrder) && one.place.file == zones.LocalPaths().front();
+    return one.is(trace::DoubtKind::kStampOrder) && !one.is_note && one.place.file == zones.LocalPaths().front();
   };
   for (report::CheckCase& c : attempt.cases) {
-    if (Conforms(c.result) ? std::ranges::any_of(c.result.doubts, names_zone) : !(may_mend && Violates(c.result)))
-      continue;
-    c.result.AddDoubt(doubt);
-    if (!AcceptsMissingZone(survey)) Withdraw(c.result, remedy, "the time zone of " + doubt.place.file + " is unknown");
+    const bool may_be_false = Conforms(c.result) || (may_mend && Violates(c.result));
+    if (may_be_false && std::ranges::none_of(c.result.doubts, names_zone)) c.result.AddDoubt(doubt);
   }
 }
 

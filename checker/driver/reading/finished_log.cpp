@@ -111,7 +111,8 @@ void CompareFollowedLog(const std::string& path, const trace::file::ReaderOption
 bool CorrectsFollowedLog(const report::CheckCase& finished, const report::CheckCase& followed) {
   const refine::CheckResult& result = finished.result;
   if (Conforms(followed.result)) return false;
-  if (result.verdict == refine::Verdict::kInconclusive) return result.limit && result.limit->name == "orders";
+  if (result.verdict == refine::Verdict::kInconclusive)
+    return result.limit && (result.limit->name == "orders" || result.limit->is(refine::LimitKind::kReadings));
   return Violates(result) && !ViolatesAlike(result, followed.result);
 }
 

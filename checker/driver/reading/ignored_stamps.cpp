@@ -8,6 +8,7 @@
 #include "checker/driver/input/read_warnings.h"
 #include "checker/driver/settings.h"
 #include "checker/refine/time_limit.h"
+#include "checker/report/doubted_violation.h"
 #include "trace/value/doubt_kind.h"
 
 namespace kelpie::driver {
@@ -34,7 +35,7 @@ void SetIgnoredLinesAside(const Engine& engine, const LogSurvey& survey, Attempt
     const bool was_read = !c.result.bad_input || c.result.bad_input->code == "entities";
     return was_read && std::ranges::any_of(c.result.doubts, [&](const trace::Doubt& doubt) {
              return IsAboutLateLines(doubt) &&
-                    (doubt.key.empty() || doubt.key == kTieKey || c.result.verdict == refine::Verdict::kInconclusive);
+                    (doubt.key != report::kEitherOrderKey || c.result.verdict == refine::Verdict::kInconclusive);
            });
   };
   const auto has_ignored_lines = [&](const report::CheckCase& c) {
@@ -44,7 +45,7 @@ void SetIgnoredLinesAside(const Engine& engine, const LogSurvey& survey, Attempt
                       std::ranges::none_of(attempt.cases, has_ignored_lines)))
     return;
   reading.finds_ignored_lines = true;
-  // A check by entity has withdrawn its violation already, and an ignored line may have held back a log of a folder.
+  // An ignored line may have ended the wait of an entity, or held back a log of a folder.
   if (has_failed || engine.kind == Engine::Kind::kByEntity || order != nullptr) {
     attempt = RunEngine(engine, std::move(reading), survey.options());
     return;

@@ -6,14 +6,9 @@
 // stamp decreases, and there the reader raises a doubt.
 #pragma once
 
-#include <string_view>
-
 #include "checker/driver/reading/second_check.h"
 
 namespace kelpie::driver {
-
-// The key of the doubt time-goes-back for lines of an entity with equal stamps. An ignored line can be its cause.
-inline constexpr std::string_view kTieKey = "tie";
 
 // Requires: the log can be read again.
 void SetIgnoredLinesAside(const Engine& engine, const LogSurvey& survey, Attempt& attempt);

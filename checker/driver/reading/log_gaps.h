@@ -1,4 +1,4 @@
-// Makes a violation inconclusive if lines that are known to be missing could explain it.
+// Raises `missing-part` for an older part of a log that exists and was not read.
 #pragma once
 
 #include "checker/driver/reading/engine.h"
@@ -6,8 +6,6 @@
 
 namespace kelpie::driver {
 
-// Lines are missing at a doubt `missing-part` or `lost-lines` that the user has not accepted. They are also missing if
-// an older part exists and was not read. --accept-doubt does not cover that, because the part can be checked.
 void DoubtMissingLines(Engine::Kind kind, LogSurvey& survey, Attempt& attempt);
 
 }  // namespace kelpie::driver

@@ -8,8 +8,6 @@
 
 #include "checker/driver/input/read_warnings.h"
 #include "checker/driver/reading/alternatives.h"
-#include "checker/refine/verdict_builder.h"
-#include "trace/value/accepted_doubts.h"
 #include "trace/value/doubt_kind.h"
 
 namespace kelpie::driver {
@@ -32,7 +30,6 @@ class StampComparison {
     if (!IsDecided(result) && !is_open) return;
     std::optional<trace::Doubt> late = TakeDoubt(result, trace::DoubtKind::kTimeGoesBack);
     if (stamps_.stated_clock) TakeDoubt(result, trace::DoubtKind::kUnusedClock);
-    WithdrawViolationIfMisordered(result);
     // A log that conforms by its stamps too does so whichever of its files are nodes.
     for (const trace::DoubtKind kind : {trace::DoubtKind::kGuessedNodes, trace::DoubtKind::kPartsAsNodes}) {
       if (Conforms(result) && Conforms(other) && !HasDoubt(other, kind)) TakeDoubt(result, kind);
@@ -44,8 +41,11 @@ class StampComparison {
       TakeDoubt(result, trace::DoubtKind::kStampOrder);
       late->message += "; in the order of the time stamps";
       if (!depends_on_parts && offer && offer({ReadingWithError(0), *late}, other, result)) return;
+      if (depends_on_parts && Violates(result) && Violates(other)) {
+        late->message += " the log violates at " + FailedPlaceOf(other);
+        return result.AddDoubt(*late);
+      }
       CompareVerdicts(result, other, *late);
-      if (depends_on_parts) Withdraw(result, *late, "the order of the log's parts is unknown");
     } else if (has_unordered_nodes_ && !Violates(result)) {
       const std::string advice = Violates(other) && !is_open ? ClockErrorAdvice(index) : "";
       CompareVerdicts(result, other,
@@ -112,7 +112,6 @@ void CompareWholeLog(LogSurvey& survey, const SecondCheck& second, Attempt& atte
       return;
     }
   }
-  for (report::CheckCase& c : attempt.cases) WithdrawViolationIfMisordered(c.result);
   if (attempt.has_left_file_order) CompareWithFileOrder(survey, second, attempt);
 }
 
@@ -136,16 +135,14 @@ bool StampsConfirmVerdict(LogSurvey& survey, const SecondCheck& second, Attempt&
 
 // A line that happens at the time of the log, and not at its own, moves the deadlines that it begins. So a pass proves
 // as little as a violation.
-void WithdrawIfBehindClock(LogSurvey& survey, const SecondCheck& second, Attempt& attempt) {
-  constexpr trace::DoubtKind kKind = trace::DoubtKind::kBehindClock;
+void SettleLinesBehindClock(LogSurvey& survey, const SecondCheck& second, Attempt& attempt) {
   refine::CheckResult& result = attempt.cases.front().result;
-  if (!IsDecided(result) || !HasDoubt(result, kKind) || StampsConfirmVerdict(survey, second, attempt)) return;
-  if (trace::IsAccepted(survey.options().accepted_doubts, trace::DoubtCode(kKind))) return;
-  const char* const remedy =
-      "one check of the finished log, with `clock_error` and no `order` or `seq` in LogFields, and with `time` if "
-      "EntityTick reads no stamp; or give --accept-doubt behind-clock, which may hide a missed deadline";
-  refine::VerdictBuilder::HitLimit(
-      result, {"orders", 1, remedy, "a late line was checked at the time of the lines before it"}, result.failed_at);
+  if (!IsDecided(result) || !HasDoubt(result, trace::DoubtKind::kBehindClock) ||
+      !StampsConfirmVerdict(survey, second, attempt))
+    return;
+  trace::Doubts doubts = result.doubts;
+  for (trace::Doubt& doubt : doubts) doubt.is_note = doubt.is_note || doubt.is(trace::DoubtKind::kBehindClock);
+  result.SetDoubts(std::move(doubts));
 }
 
 // A folder that was checked by entity, and so sorted by its stamps.
@@ -173,7 +170,6 @@ void CompareWithLateLinesInPlace(const SecondCheck& second, Attempt& attempt) {
     other = check_in_place(365 * trace::file::kNsPerDay);
   if (const std::optional<trace::Doubt> backwards = TakeDoubt(other, trace::DoubtKind::kRunsBackwards)) {
     result.AddDoubt(*backwards);
-    WithdrawViolationIfMisordered(result);
     if (!HasDoubt(other, trace::DoubtKind::kTimeGoesBack)) return;
   }
   trace::Doubt late = TakeDoubt(other, trace::DoubtKind::kTimeGoesBack)
@@ -187,7 +183,7 @@ void CompareWithLateLinesInPlace(const SecondCheck& second, Attempt& attempt) {
 void CompareReadings(Engine::Kind kind, LogSurvey& survey, const SecondCheck& second, Attempt& attempt,
                      const OfferReading& offer) {
   if (kind == Engine::Kind::kWholeLog) return CompareWholeLog(survey, second, attempt, offer);
-  WithdrawIfBehindClock(survey, second, attempt);
+  SettleLinesBehindClock(survey, second, attempt);
   if (survey.may_check_again() && attempt.input->reading().lanes.reader.stamp_order)
     CompareWithLateLinesInPlace(second, attempt);
 }

@@ -5,7 +5,6 @@
 #include <utility>
 
 #include "checker/base/assert.h"
-#include "checker/driver/input/read_warnings.h"
 #include "checker/driver/settings.h"
 #include "checker/report/phrases.h"
 #include "trace/value/doubt_kind.h"
@@ -69,10 +68,8 @@ void CompareVerdicts(refine::CheckResult& result, const refine::CheckResult& oth
   }
   if (doubt.place.file.empty() && other.failed_at && !place.empty() && Violates(other))
     doubt.place = {.file = other.failed_at->file, .line = other.failed_at->line};
-  // Beside a violation, time-goes-back only says which line fails in another order of the doubled steps.
-  if (!is_same && Violates(result) && doubt.is(trace::DoubtKind::kCopiedLines))
-    TakeDoubt(result, trace::DoubtKind::kTimeGoesBack);
-  if (!is_same) Withdraw(result, doubt, "the verdict depends on how the log is read");
+  // The guess decides only which line is rejected.
+  doubt.is_note = is_same && Violates(result);
   result.AddDoubt(std::move(doubt));
 }
 

@@ -3,8 +3,8 @@
 //   const std::vector<CheckCase> others = second.Under(reading);
 //   CompareVerdicts(result, Counterpart(others, index), doubt);
 //
-// If the verdicts agree, the guess did not matter. Otherwise the result gets a doubt, and a violation becomes
-// inconclusive. ADR 0033 has the reasons.
+// If the verdicts agree, the guess did not matter. Otherwise the result gets a doubt.
+// ADR 0033 has the reasons.
 #pragma once
 
 #include <cstddef>

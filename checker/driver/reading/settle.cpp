@@ -23,6 +23,8 @@
 #include "checker/driver/settings.h"
 #include "checker/os/interrupt.h"
 #include "checker/refine/time_limit.h"
+#include "checker/refine/verdict_builder.h"
+#include "checker/report/doubted_violation.h"
 #include "checker/report/phrases.h"
 #include "trace/file/run.h"
 #include "trace/value/doubt_kind.h"
@@ -68,6 +70,25 @@ class Settlement {
         second_(engine, survey_) {}
 
   Attempt Run() {
+    Attempt attempt = CheckAllReadings();
+    const auto is_older_part = [&](const std::string& older, const std::string& newer) {
+      return survey_.is_folder() && std::ranges::any_of(survey_.Logs(*attempt.input), [&](const trace::file::Log& log) {
+               const std::vector<std::string>& later = log.options.log.later_parts;
+               const auto part = std::ranges::find(later, newer);
+               return part != later.end() && (older == log.path || std::ranges::find(later, older) < part);
+             });
+    };
+    for (report::CheckCase& c : attempt.cases) {
+      if (auto limit = report::FindExplainingDoubts(c.result, c.entities.get(), c.result.doubts,
+                                                    options_.accepted_doubts, is_older_part))
+        refine::VerdictBuilder::HitLimit(c.result, std::move(*limit), c.result.failed_at);
+    }
+    return attempt;
+  }
+
+ private:
+  // The verdicts are those of the first reading, and all guesses have raised their doubts.
+  Attempt CheckAllReadings() {
     const bool is_by_entity = engine_.kind == Engine::Kind::kByEntity;
     std::error_code ignored;
     const bool resumes = std::filesystem::exists(options_.checkpoint.resume, ignored);
@@ -109,7 +130,6 @@ class Settlement {
     return attempt;
   }
 
- private:
   [[nodiscard]] std::unique_ptr<TraceInput> FirstInput(Reading reading) const {
     reading.copy_of_pipe = copy_;
     if (options_.checkpoint.is_wanted() || (options_.follow && engine_.kind == Engine::Kind::kByEntity))
@@ -160,9 +180,8 @@ class Settlement {
       if (!Violates(in_time) || !ExplainsRejectedLine(in_any_order, in_time)) continue;
       is_any_explained = true;
       TakeDoubt(in_any_order, trace::DoubtKind::kUnusedClock);
-      trace::Doubt note(trace::DoubtKind::kStampOrder, "no order of the logs conforms; in that of the time stamps");
-      note.is_note = true;  // both orders violate, and ties decide which line the search rejects
-      CompareVerdicts(in_any_order, in_time, std::move(note));
+      CompareVerdicts(in_any_order, in_time,
+                      {trace::DoubtKind::kStampOrder, "no order of the logs conforms; in that of the time stamps"});
     }
     return std::move(is_any_explained ? concurrent : by_stamps);
   }

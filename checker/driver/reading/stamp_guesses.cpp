@@ -9,7 +9,7 @@
 #include "checker/driver/input/read_warnings.h"
 #include "checker/driver/settings.h"
 #include "trace/file/log/line_time.h"
-#include "trace/file/log/stamp_doubts.h"
+#include "trace/file/log/stamp_meanings.h"
 #include "trace/value/doubt_kind.h"
 
 namespace kelpie::driver {
@@ -58,20 +58,17 @@ void CompareStampMeanings(const LogSurvey& survey, const SecondCheck& second, At
     refine::CheckResult& result = attempt.cases[i].result;
     if (!IsDecided(result)) continue;
     std::optional<trace::Doubt> guessed = TakeDoubt(result, trace::DoubtKind::kGuessedDate);
-    if (Violates(result) && !MayViolateByStamps(attempt.input->reading().lanes.reader)) continue;
+    if (Violates(result) && !MayViolateByStamps(attempt.input->reading().lanes.reader)) {
+      TakeDoubt(result, trace::DoubtKind::kMissingDate);
+      continue;
+    }
     const auto differs = [&](const auto& cases) { return Counterpart(cases, i).verdict != result.verdict; };
     if (const auto other = std::ranges::find_if(others, differs); guessed && other != others.end()) {
       guessed->message += "; in another meaning of the stamps";
-      guessed->is_note = false;
       CompareVerdicts(result, Counterpart(*other, i), std::move(*guessed));
     } else if (guessed && is_open) {
-      if (!guessed->is_note) Withdraw(result, *guessed, "the time stamps have several meanings");
       result.AddDoubt(std::move(*guessed));
     }
-    const auto unread = std::ranges::find_if(result.doubts, [](const trace::Doubt& one) {
-      return one.is(trace::DoubtKind::kMissingDate) && one.key == trace::file::StampDoubts::kUnreadKey;
-    });
-    if (unread != result.doubts.end()) Withdraw(result, trace::Doubt(*unread), "a part of the stamps was not read");
   }
 }
 

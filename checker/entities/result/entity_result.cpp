@@ -7,11 +7,11 @@
 #include "checker/driver/input/read_warnings.h"
 #include "checker/driver/pass/audits.h"
 #include "checker/driver/pass/pass_basis.h"
-#include "checker/driver/reading/ignored_stamps.h"
 #include "checker/entities/failed_entities.h"
 #include "checker/entities/result/examples.h"
 #include "checker/refine/coverage/vacuity.h"
 #include "checker/refine/verdict_builder.h"
+#include "checker/report/doubted_violation.h"
 #include "checker/report/entity_causes.h"
 #include "trace/file/log/related_logs.h"
 #include "trace/file/log/stamp_order.h"
@@ -247,16 +247,6 @@ class ResultMaker {
     return side_.CloseMapping(is_whole) || (is_whole && RejectIfNothingObserved());
   }
 
-  // Another shard may have the violation.
-  void KeepWithdrawal(const std::optional<refine::LimitReached>& limit) {
-    if (report_.shard && !report_.shard->withdrawal) report_.shard->withdrawal = limit;
-  }
-
-  void AddWithdrawingDoubt(const trace::Doubt& doubt, std::string cause) {
-    result_.AddDoubt(doubt);
-    KeepWithdrawal(driver::Withdraw(result_, doubt, std::move(cause)));
-  }
-
   // The order of lines matters only within an entity, so the reader's doubt about late lines gives way to one of those.
   void AddOrderDoubts() {
     // The lines of a declared clock got their places, or a doubt of their own, although the reader did not sort them.
@@ -267,12 +257,8 @@ class ResultMaker {
     if (is_placed || (setup_.order.is_guessed && pass_.result.read.now_ns != LineTimes::kNone))
       (void)driver::TakeDoubt(result_, DoubtKind::kTimeGoesBack);
     if (is_placed) (void)driver::TakeDoubt(result_, DoubtKind::kRunsBackwards);
-    // The reading that keeps late lines in their places is compared with the sorted one, which settles that doubt.
-    const auto& stamps = pass_.input.reading().lanes.reader.stamp_order;
-    if (!stamps || stamps->sorts_lines || stamps->is_declared) driver::WithdrawViolationIfMisordered(result_);
     if (tally_.late_for_failure.count > 0) {
-      AddWithdrawingDoubt(report::LateLinesDoubt(PlaceOf(tally_.late_for_failure), tally_.late_for_failure.count, true),
-                          "the time stamps contradict the order of the lines");
+      result_.AddDoubt(report::LateLinesDoubt(PlaceOf(tally_.late_for_failure), tally_.late_for_failure.count, true));
     } else if (tally_.inverted.count > 0) {
       result_.AddDoubt(report::LateLinesDoubt(PlaceOf(tally_.inverted), tally_.inverted.count, false));
     }
@@ -280,7 +266,7 @@ class ResultMaker {
       result_.AddDoubt(trace::Doubt(DoubtKind::kTimeGoesBack, PlaceOf(tally_.ties),
                                     "this line and an earlier step of its entity have equal time stamps, and a stamp "
                                     "decreases between them, so either order of them was accepted")
-                           .WithKey(std::string(driver::kTieKey), tally_.ties.count));
+                           .WithKey(std::string(report::kTieKey), tally_.ties.count));
     }
   }
 
@@ -305,10 +291,8 @@ class ResultMaker {
     audited.of_reader = pass_.result.doubts;
     audited.has_pending_entity = tally_.counts.pending > 0;
     audited.of_lines = tally_.doubts;
-    audited.may_check_error_text = tally_.may_check_error_text;
     for (const driver::AuditStage stage : {driver::AuditStage::kModel, driver::AuditStage::kInput})
       driver::RunAudits(driver::Engine::Kind::kByEntity, stage, audited);
-    KeepWithdrawal(audited.withdrawal);
     AddOrderDoubts();
     AddEntityDoubts();
     AddUnreadFileDoubts();
@@ -323,7 +307,7 @@ class ResultMaker {
       const trace::Doubt doubt(DoubtKind::kUnreadFile, {.file = setup_.path},
                                "the folder has gained a log since the check began, which was not read; resume from a "
                                "checkpoint before that, or begin again");
-      AddWithdrawingDoubt(doubt, "the new log may have lines of the entities that have failed");
+      result_.AddDoubt(doubt);
     }
     const std::string& part = pass_.result.unread_part;
     // Then the log is checked with its older parts too.
@@ -338,7 +322,7 @@ class ResultMaker {
         std::string("this file is named like an older part of the log, and this check did not read it; ") +
             (report_.has_start ? "name their folder, so that LineNumber in EntityStart counts its lines"
                                : "EntityStart would describe the entities that began there"));
-    AddWithdrawingDoubt(doubt, "the beginning of the log was not read");
+    result_.AddDoubt(doubt);
   }
 
   const FinishedPass& pass_;
@@ -365,11 +349,8 @@ void ListDoubts(report::CheckCase& c) {
     report::EntityShard& shard = *report->shard;
     shard.doubts = doubts;
     const report::EntityCause* const cause = report->FindDecidingCause();
-    // A pass that depends on the order of the lines leaves the violations of other shards unproved too.
-    const bool is_withdrawn =
-        c.result.verdict == Verdict::kInconclusive &&
-        (cause != nullptr ? cause->verdict == Verdict::kViolates : c.result.limit && c.result.limit->name == "orders");
-    if (is_withdrawn && !shard.withdrawal) shard.withdrawal = c.result.limit;
+    if (c.result.verdict == Verdict::kInconclusive && cause != nullptr && cause->verdict == Verdict::kViolates)
+      shard.withdrawal = c.result.limit;
     c.entities = std::move(report);
     std::erase_if(doubts, [](const trace::Doubt& doubt) {
       return doubt.is(DoubtKind::kUnusedRule) || doubt.is(DoubtKind::kUnusedAcceptance) ||

@@ -30,10 +30,11 @@ namespace {
 
 template <typename Io, typename T>
 void TransferTally(Io& io, T& tally) {
+  bool unused = false;  // stored checkpoints have a flag in this place
   io(tally.counts.all, tally.counts.assumed, tally.taken_count, tally.ignored_count, tally.hidden_count,
      tally.frontier_max, tally.inverted, tally.late_for_failure, tally.unordered, tally.untested_for_reuse,
      tally.overflow, tally.coverage, tally.antecedents_met, tally.basis.variables, tally.basis.arguments,
-     tally.rules_taken, tally.ignored, tally.audit, tally.doubts, tally.may_check_error_text);
+     tally.rules_taken, tally.ignored, tally.audit, tally.doubts, unused);
 }
 
 void AddEach(const std::vector<std::uint64_t>& added, std::vector<std::uint64_t>& sums) {
@@ -87,7 +88,6 @@ void Tally::operator+=(const Tally& other) {
   std::ranges::sort(audit);
   audit.erase(std::unique(audit.begin(), audit.end()), audit.end());
   doubts = report::MergeDoubts({doubts, other.doubts});
-  may_check_error_text = may_check_error_text || other.may_check_error_text;
   has_observed = has_observed || other.has_observed;
   for (const auto& [title, lines] : other.unchecked) unchecked[title] += lines;
   for (const auto& [property, status] : other.liveness) NoteLiveness(property, status);

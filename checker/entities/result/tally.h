@@ -64,7 +64,6 @@ struct Tally {
   std::vector<observe::IgnoredLines> ignored;
   observe::MappingAudit::Rows audit;
   trace::Doubts doubts;
-  bool may_check_error_text = false;  // as driver::LineDoubts has it
   // Whether a line has shown a variable, an action or an argument. A checkpoint stores it apart from the tally.
   bool has_observed = false;
   std::map<std::string, UncheckedLines> unchecked;  // by the title of the cause; a checkpoint stores it apart too
