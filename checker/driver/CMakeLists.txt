@@ -1,7 +1,7 @@
 # The two files that include nlohmann come first, so that a unity build compiles it once.
 kelpie_room(checker/driver
   SOURCES checkpoint_file.cpp witness/witness_reader.cpp at_event.cpp pass/canonical_pass.cpp checkpoints.cpp
-          input/event_mapper.cpp
+          input/event_mapper.cpp mapping_digest.cpp
           input/event_stream.cpp events_around.cpp following.cpp live_check.cpp pass/order_evidence.cpp order_pass.cpp
           input/read_warnings.cpp settings.cpp spec_side.cpp trace_check.cpp input/trace_input.cpp witness/witness_groups.cpp
           witness/witness_trace.cpp log/log_fields.cpp log/log_lines.cpp log/log_time.cpp log/operation_fields.cpp

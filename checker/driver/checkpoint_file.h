@@ -10,6 +10,7 @@
 #include <string_view>
 #include <vector>
 
+#include "checker/driver/mapping_digest.h"
 #include "checker/refine/checkpoint.h"
 #include "trace/value/digest.h"
 
@@ -23,7 +24,7 @@ struct CheckedBy {
   std::string modules;  // digests
   std::string model;    // of the model file and the constants of the trace
   std::string mapping;  // empty: none
-  bool operator==(const CheckedBy&) const = default;
+  MappingDigest present_mapping = {};  // of a running check; it is not stored
 };
 
 struct SideCheckpoint {

@@ -27,7 +27,8 @@ std::optional<BadInput> Compare(const CheckedBy& now, const CheckedBy& then) {
   if (now.model != then.model) {
     return Differs("the model of " + now.spec + " has changed: its file, or the constants of the trace", "", "");
   }
-  if (now.mapping != then.mapping) return Differs("the mapping to " + now.spec + " has changed", "", "");
+  if (!now.present_mapping.Continues(then.mapping))
+    return Differs("the mapping to " + now.spec + " has changed", "", "");
   return std::nullopt;
 }
 

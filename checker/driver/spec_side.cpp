@@ -254,7 +254,8 @@ CheckedBy SpecSide::JudgedBy(const trace::Header& header, const load::MappingFil
     for (const std::string& name : loaded.other_model->added) given += " " + name;
   }
   CheckedBy by{spec.name, DigestOf(spec.module_files), DigestOf({loaded.config_file}, given), ""};
-  if (mapping) by.mapping = DigestOf(mappings.ModulesFor(spec.name));
+  if (mapping) by.present_mapping = MappingDigest(*mappings.Find(spec.name), *c.sources);
+  by.mapping = by.present_mapping.Text();
   return by;
 }
 

@@ -27,6 +27,8 @@ kelpie_covers(evidence_troubleshooting_test PATHS docs/troubleshooting.md docs/t
 kelpie_covers(evidence_python_values_test PATHS python/kelpie/recorder.py)
 kelpie_covers(evidence_json_failures_test PATHS kelpie command/dispatch.sh command/kelpie.sh command/bench.sh command/bench/)
 kelpie_covers(evidence_entities_test PATHS tests/evidence/entities/entities.checkpoint)
+kelpie_covers(evidence_edited_mapping_test
+  PATHS tests/evidence/entities/entities_test.py tests/evidence/testdata/released_rotated/ checker/entities/)
 kelpie_covers(evidence_entity_rotation_test PATHS tests/evidence/entities/entities_test.py)
 kelpie_covers(evidence_entity_long_rotation_test
   PATHS tests/evidence/entities/entities_test.py tests/evidence/entities/entity_rotation_test.py)

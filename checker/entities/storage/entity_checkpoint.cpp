@@ -92,11 +92,15 @@ tl::expected<EntityCheckpoint, observe::BadInput> ReadEntityCheckpoint(const std
   if (by.spec != own.by.spec || by.modules != own.by.modules)
     return fail("the specification has changed since the checkpoint", anew);
   if (by.model != own.by.model) return fail("the model has changed since the checkpoint", anew);
-  if (by.mapping != own.by.mapping) return fail("the mapping has changed since the checkpoint", anew);
+  if (!own.by.present_mapping.Continues(by.mapping)) {
+    return fail("the mapping has changed since the checkpoint",
+                "restore its rules, or " + anew + "; declarations such as IgnoredLines may be added");
+  }
   if (checkpoint.options != own.options) {
     return fail("the checkpoint was written with other options",
                 checkpoint.options.empty() ? "leave out --hidden and --shard" : "give" + checkpoint.options);
   }
+  checkpoint.by = own.by;
   return checkpoint;
 }
 
