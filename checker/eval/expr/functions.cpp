@@ -13,6 +13,7 @@
 #include "checker/eval/expr/sets.h"
 #include "checker/eval/formula_costs.h"
 #include "checker/eval/interpreter.h"
+#include "checker/value/environment_text.h"
 
 namespace kelpie::eval {
 
@@ -90,19 +91,21 @@ std::optional<Value> PartThrough(Interpreter& in, NodeId function, const Value& 
   if (in.options().outside) in.options().outside->NoteMissingKey(update.span, step);
 }
 
+[[gnu::cold, gnu::noinline]] std::string OutsideDomainText(const Value& function, const Value& argument) {
+  const bool is_name = argument.kind() == ValueKind::kString;
+  if (is_name && HoldsEnvironment(function))
+    return "the environment variable " + argument.symbol().text() + " is not set";
+  if (is_name && function.is_record())
+    return "the record " + ToString(function) + " has no field " + argument.symbol().text();
+  return "the function " + ToString(function) + " is applied to " + ToString(argument) + ", outside its DOMAIN";
+}
+
 }  // namespace
 
 const Value& ApplyTo(Interpreter& in, const Value& function, const Value& argument, NodeId at) {
   if (!function.is_function()) in.Fail(ErrorKind::kType, ToString(function) + " is applied like a function", at);
   const Value* result = function.Apply(argument);
-  if (result == nullptr) {
-    const bool is_field = function.is_record() && argument.kind() == ValueKind::kString;
-    in.Fail(ErrorKind::kOutsideDomain,
-            is_field ? "the record " + ToString(function) + " has no field " + argument.symbol().text()
-                     : "the function " + ToString(function) + " is applied to " + ToString(argument) +
-                           ", outside its DOMAIN",
-            at);
-  }
+  if (result == nullptr) in.Fail(ErrorKind::kOutsideDomain, OutsideDomainText(function, argument), at);
   return *result;
 }
 

@@ -6,6 +6,7 @@
 #include "checker/eval/modules/json_text.h"
 #include "checker/eval/modules/library.h"
 #include "checker/eval/outside.h"
+#include "checker/value/environment_text.h"
 #include "checker/value/integer.h"
 
 namespace kelpie::eval {
@@ -49,7 +50,9 @@ void CheckRefusal(Operands& o, const Refusal& refusal) {
 
 Value Environment(Operands& o) {
   std::vector<std::pair<Symbol, Value>> fields;
-  for (const auto& [name, value] : OutsideOf(o).Environment()) fields.emplace_back(Intern(name), Value::String(value));
+  const Variables variables = OutsideOf(o).Environment();
+  NoteEnvironment(variables);
+  for (const auto& [name, value] : variables) fields.emplace_back(Intern(name), Value::String(value));
   return Value::Record(std::move(fields));
 }
 
