@@ -7,6 +7,7 @@
 
 #include "checker/ci/formats.h"
 #include "checker/cli/verb_support.h"
+#include "trace/io/program.h"
 
 namespace kelpie::cli {
 
@@ -67,7 +68,9 @@ bool CiOutputs::Open(std::ostream& err) {
 }
 
 std::string CiOutputs::ForLog(const std::string& text, const ci::Model& model) const {
-  return is_github_ ? ci::WithoutWorkflowCommands(text) + ci::Annotations(model) : text;
+  if (!is_github_) return text;
+  trace::io::AllowAnnotations();
+  return ci::WithoutWorkflowCommands(text) + ci::Annotations(model);
 }
 
 bool CiOutputs::Write(const ci::Model& model, const std::string& json, std::ostream& err) {

@@ -3,16 +3,17 @@
 #include <cstdint>
 #include <cstdio>
 
+#include "trace/value/inert_text.h"
 #include "trace/value/printable.h"
 
 namespace kelpie::report {
 
 namespace {
 
-// XML 1.0, production 2 (Char), without the control characters DEL and C1 that it allows.
+// XML 1.0, production 2 (Char), without the control characters that it allows.
 bool IsXmlCharacter(std::uint32_t code) {
   if (trace::IsControl(code)) return code == '\t' || code == '\n' || code == '\r';
-  return code != 0xfffe && code != 0xffff;
+  return code != 0xfffe && code != 0xffff && !trace::IsLayoutControl(code);
 }
 
 }  // namespace

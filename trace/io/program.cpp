@@ -16,6 +16,7 @@
 #include "trace/file/json_builder.h"
 #include "trace/io/destination.h"
 #include "trace/io/temporary_path.h"
+#include "trace/value/inert_text.h"
 #include "trace/value/printable.h"
 
 namespace kelpie::trace::io {
@@ -29,6 +30,7 @@ constexpr std::size_t kMessageBytesMax = std::size_t{1} << 16U;
 
 std::atomic<OutputKind> output_kind = OutputKind::kResult;
 std::atomic<bool> is_json = false;
+std::atomic<bool> has_annotations = false;
 std::atomic<bool> has_output = false;  // something has reached standard output
 
 // Has no put area, so every write takes the lock.
@@ -83,6 +85,8 @@ class StandardStreamBuffer : public std::streambuf {
   void Drain(bool may_continue) {
     escaped_.clear();
     pending_.erase(0, AppendForTerminal(pending_, may_continue, escaped_));
+    if (descriptor_ == STDOUT_FILENO && has_annotations) guard_.AllowAnnotations();
+    guard_.Disarm(escaped_);
     if (descriptor_ == STDOUT_FILENO && !escaped_.empty()) has_output = true;
     if (failure_ == 0) failure_ = WriteAll(descriptor_, escaped_);
     if (tail_size_bytes_ == 0) return;
@@ -97,6 +101,7 @@ class StandardStreamBuffer : public std::streambuf {
   std::string pending_;
   std::string escaped_;
   std::string tail_;
+  RunnerGuard guard_;
   bool has_text_ = false;
   int failure_ = 0;
 };
@@ -138,6 +143,8 @@ std::string ErrorJson(int exit, std::string_view message, std::string_view own_c
 }
 
 void SetOutputKind(OutputKind kind) { output_kind = kind; }
+
+void AllowAnnotations() { has_annotations = true; }
 
 // It must not allocate, so it cannot use ErrorJson.
 void ExitAtOnce(int exit, std::string_view message) {

@@ -4,9 +4,9 @@
 //     return RunProgram(argc, argv, [&](std::ostream& out, std::ostream& err) { return Run(argc, argv, out, err); });
 //   }
 //
-// Both streams pass through AppendForTerminal, and several threads may write to them. SIGHUP, SIGINT, SIGQUIT and
-// SIGTERM remove the temporary files before they end the process, unless the caller ignores them. SIGPIPE and SIGXFSZ
-// do not end it: the write fails.
+// Both streams pass through AppendForTerminal and a RunnerGuard, and several threads may write to them. SIGHUP, SIGINT,
+// SIGQUIT and SIGTERM remove the temporary files before they end the process, unless the caller ignores them. SIGPIPE
+// and SIGXFSZ do not end it: the write fails.
 #pragma once
 
 #include <array>
@@ -40,6 +40,9 @@ enum class OutputKind : std::uint8_t {
 
 // Tells the running RunProgram what standard output holds.
 void SetOutputKind(OutputKind kind);
+
+// From now on standard output may have commands for GitHub Actions. The caller switches them off around other text.
+void AllowAnnotations();
 
 // Ends the process from a signal handler or a watchdog: removes the temporary files, and prints `message`, also as
 // kelpie.error/1 if RunProgram would. Requires: `exit` is 2 or 3, and the first line of the message needs no

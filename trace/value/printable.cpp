@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "trace/value/inert_text.h"
 #include "trace/value/text.h"
 
 namespace kelpie::trace {
@@ -23,7 +24,7 @@ void AppendControlEscape(std::uint32_t code_point, std::string& out) {
     case '\n': out += "\\n"; break;
     case '\t': out += "\\t"; break;
     case '\r': out += "\\r"; break;
-    default: out.append(code_point < 0x20 ? "\\x" : "\\u00").append(HexText(code_point, 2));
+    default: out += code_point < 0x20 ? "\\x" + HexText(code_point, 2) : "\\u" + HexText(code_point, 4);
   }
 }
 
@@ -34,7 +35,7 @@ void AppendPrintableLine(std::string_view text, bool is_quoted, std::string& out
     const CodePoint next = FirstCodePoint(text);
     if (next.size_bytes == 0) {
       out.append("\\x").append(HexText(static_cast<unsigned char>(text.front()), 2));
-    } else if (IsControl(next.value)) {
+    } else if (IsControl(next.value) || IsLayoutControl(next.value)) {
       AppendControlEscape(next.value, out);
     } else {
       if (is_quoted && (next.value == '"' || next.value == '\\')) out += '\\';
@@ -110,7 +111,7 @@ std::size_t AppendForTerminal(std::string_view text, bool may_continue, std::str
           SizeAfterLead(rest.front()) > rest.size() && std::all_of(rest.begin() + 1, rest.end(), IsTrailByte);
       if (may_continue && is_unfinished) break;
       out += "\xEF\xBF\xBD";
-    } else if (IsControl(next.value) && next.value != '\n' && next.value != '\t') {
+    } else if ((IsControl(next.value) && next.value != '\n' && next.value != '\t') || IsLayoutControl(next.value)) {
       AppendControlEscape(next.value, out);
     } else {
       out += rest.substr(0, next.size_bytes);
