@@ -185,6 +185,7 @@ void CheckArguments::AddReportOptions() {
       .ValueName("FILE");
   command_.Add("--write-order", reports.order, "write the accepted order of the events as JSON lines")
       .ValueName("FILE");
+  command_.AddFlag("--show-ignored", check.shows_ignored, "put the text of ignored lines into reports and checkpoints");
   command_.Add("--list-hidden", check.budget.hidden.listed_max, "hidden steps to list; further ones are only counted")
       .ShowDefault();
 
@@ -381,6 +382,7 @@ std::string CheckArguments::ResultOptions() const {
   // It is about all traces together, so a replay of one leaves it out.
   if (check.is_coverage_joint) text += " --require-coverage";
   if (expected_violation) text += " --expect-violation=" + os::QuoteForShell(*expected_violation);
+  if (check.shows_ignored) text += " --show-ignored";
   if (check.with_coverage) text += " --coverage";
   for (const std::string& file : explored_files) text += " --explored " + os::QuotePathForShell(file);
   if (check.budget.is_sensitivity_wanted) text += " --sensitivity";

@@ -97,6 +97,7 @@ void DriveArguments::AddReportOptions() {
       .Needs("--html");
   command_.Add("--html-title", reports.html_title, "the title of the HTML report");
   command_.Add("--junit", reports.junit, "also write the results as JUnit XML").ValueName("FILE");
+  command_.AddFlag("--show-ignored", drive.check.shows_ignored, "put the text of ignored lines into reports");
   command_.AddFlag("--coverage", drive.check.with_coverage,
                    "list the actions, guards and branches that no run exercised");
   command_

@@ -33,6 +33,7 @@ StepReader::StepReader(RunInput& input, driver::EventStream events, std::optiona
       side_(std::move(side)),
       operations_(side_ && side_->mapper ? &side_->mapper->use() : nullptr) {
   if (side_) observer_.emplace(side_->loaded.program, events_.merged().header());
+  if (side_ && side_->mapping) side_->mapping->KeepIgnoredText();
   if (horizon > 0) causality_.emplace(horizon);
 }
 

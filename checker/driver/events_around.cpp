@@ -6,6 +6,7 @@
 #include <utility>
 
 #include "checker/driver/log/mapped_lines.h"
+#include "trace/file/log/step_lines.h"
 #include "trace/file/run.h"
 
 namespace kelpie::driver {
@@ -49,6 +50,7 @@ std::vector<report::StuckEvent> StuckEvents(const SpecSide& side, const EventStr
   EventStream stream = trace.Rewind();
   std::vector<report::StuckEvent> stuck;
   std::set<std::string> nodes;
+  const auto is_step = [&side](const trace::file::LocatedEvent& line) { return side.mapper->IsStep(line); };
   const auto& clock_error_ns = trace.merged().header().clock_error_ns;
   std::optional<std::int64_t> earliest_ns;  // of the events that are not explained; the stream is sorted by time
   while (stream.where().index < r.event_count + r.ignored_count && stuck.size() < kShownMax) {
@@ -57,7 +59,9 @@ std::vector<report::StuckEvent> StuckEvents(const SpecSide& side, const EventStr
     if (!e.causes.empty() || !e.vclock.empty() || !e.versions.empty() || !e.operation.empty()) return {};
     const auto last = r.cut.find(e.id.node);
     const bool is_explained = last != r.cut.end() && !(last->second < std::pair(e.id.incarnation, e.id.seq));
-    if (is_explained || !nodes.insert(e.id.node).second) continue;
+    if (is_explained || nodes.contains(e.id.node)) continue;
+    if (side.mapper && trace::file::IsIgnoredLine(stream.written(), is_step)) continue;
+    nodes.insert(e.id.node);
     if (clock_error_ns && e.hybrid_ns) {
       earliest_ns = std::min(earliest_ns.value_or(INT64_MAX), *e.hybrid_ns + e.uncertainty_ns);
       if (std::cmp_greater(*e.hybrid_ns - *earliest_ns, *clock_error_ns)) continue;

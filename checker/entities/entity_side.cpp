@@ -23,6 +23,7 @@ EntitySide::EntitySide(const Setup& setup, const CheckOptions& options)
   spec_.c.sources = sources_;
   spec_.checker.reset();
   spec_.mapping->ReadAs(setup.line_choices);
+  if (setup.options.shows_ignored) spec_.mapping->KeepIgnoredText();
   refine::Budget& budget = spec_.search.budget;
   budget.strategy = refine::Strategy::kFrontier;
   budget.holds_unknown = true;

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <set>
 #include <tuple>
+#include <utility>
 
 #include "checker/observe/mapping/log_init.h"
 #include "checker/observe/mapping/mapped_entities.h"
@@ -39,6 +40,10 @@ struct Mapping::Action {
 };
 
 namespace {
+
+std::string_view KindWithoutText(const tla::Span& excluded_by) {
+  return excluded_by.is_known() ? "a false inner condition" : "no rule";
+}
 
 bool IsNullField(const std::vector<trace::Value::Field>& fields, std::string_view path) {
   return std::ranges::any_of(fields, [&](const trace::Value::Field& field) {
@@ -628,13 +633,34 @@ void Mapping::NoteIgnored(const SaidEvent& said, const std::string& file, std::u
              lines.condition.is_known() == said.excluded_by.is_known();
     });
   };
-  std::string_view kind = said.ignored_kind;
+  std::string_view kind = keeps_ignored_text_ ? std::string_view(said.ignored_kind) : KindWithoutText(said.excluded_by);
   auto known = find(kind);
   if (known == ignored_.end() && ignored_.size() >= kKindsMax) known = find(kind = "other values");
   if (known == ignored_.end())
     known = ignored_.insert(known, {std::string(kind), 0, file, line, is_operation, said.excluded_by});
   ++known->count;
   known->declared_count += said.is_declared ? 1 : 0;
+  // The threads of a check by entity name the same line, however they share the keys.
+  if (entities_ && !keeps_ignored_text_ && std::tie(file, line) < std::tie(known->file, known->line))
+    std::tie(known->file, known->line, known->condition) = std::tie(file, line, said.excluded_by);
+}
+
+// A checkpoint may have brought kinds with text.
+std::vector<IgnoredLines>& Mapping::ignored() {
+  if (keeps_ignored_text_) return ignored_;
+  for (IgnoredLines& lines : std::exchange(ignored_, {})) {
+    lines.kind = KindWithoutText(lines.condition);
+    const auto known = std::ranges::find_if(ignored_, [&](const IgnoredLines& one) {
+      return one.kind == lines.kind && one.is_operation == lines.is_operation;
+    });
+    if (known == ignored_.end()) {
+      ignored_.push_back(std::move(lines));
+      continue;
+    }
+    known->count += lines.count;
+    known->declared_count += lines.declared_count;
+  }
+  return ignored_;
 }
 
 std::vector<std::string> Mapping::LoggedActions() const {

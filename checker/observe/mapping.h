@@ -111,8 +111,10 @@ class Mapping {
   }
   // Counts the line if the mapping ignores it.
   void NoteIgnored(const SaidEvent& said, const std::string& file, std::uint64_t line, bool is_operation = false);
+  // Before the first line. From now on ignored() tells kinds apart by their text, which may hold secrets.
+  void KeepIgnoredText() { keeps_ignored_text_ = true; }
   // In the order of their first lines. Kinds beyond the first 500 are counted together.
-  [[nodiscard]] std::vector<IgnoredLines>& ignored() { return ignored_; }
+  [[nodiscard]] std::vector<IgnoredLines>& ignored();
   [[nodiscard]] std::size_t rule_count() const { return taken_.size(); }
   [[nodiscard]] tla::Span span() const { return span_; }  // of the name `Mapping`
   [[nodiscard]] const std::shared_ptr<const Program>& module() const { return module_; }
@@ -164,6 +166,7 @@ class Mapping {
   std::shared_ptr<LogStart> start_;
   std::vector<std::uint64_t> taken_;  // by rule
   std::vector<IgnoredLines> ignored_;
+  bool keeps_ignored_text_ = false;
   tla::Span other_lines_;  // of OtherLines == "error"; unknown: other lines are ignored
   OtherLine other_line_;   // the last one
   std::optional<EventValues> events_;

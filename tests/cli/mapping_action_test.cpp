@@ -195,17 +195,18 @@ TEST_F(MappingActionTest, AModelFileBesideTheMappingMayNameItsDefinitions) {
 TEST_F(MappingActionTest, IgnoredLinesAreListedByKind) {
   const std::string tick = "{\"op\": \"tick\"}\n";
   const std::string log = Send(1) + tick + "{\"msg\": 1}\n" + tick + Recv(1);
-  for (const std::vector<std::string>& options : {std::vector<std::string>(), {"--depth-first"}}) {
+  Expect(Run(log, kPartly), 0, {"ignored 3 lines with no rule, first log.jsonl:2"});
+  for (const auto& options : {std::vector<std::string>{"--show-ignored"}, {"--show-ignored", "--depth-first"}}) {
     Expect(Run(log, kPartly, "", options), 0,
            {"ignored 2 lines with op = \"tick\", first log.jsonl:2", "ignored 1 line with no op, first log.jsonl:3"});
   }
-  const nlohmann::json kinds = Run(log, kPartly, "", {"--json"}).json()["ignored_kinds"];
+  const nlohmann::json kinds = Run(log, kPartly, "", {"--json", "--show-ignored"}).json()["ignored_kinds"];
   ASSERT_EQ(kinds.size(), 2U);
   EXPECT_EQ(kinds[0]["count"], 2);
   EXPECT_EQ(kinds[0]["line"], 2);
   std::string banner;
   for (int i = 0; i < 30; ++i) banner += "{\"op\": " + std::to_string(i) + "}\n";
-  Expect(Run(banner + log, kPartly), 0,
+  Expect(Run(banner + log, kPartly, "", {"--show-ignored"}), 0,
          {"ignored 2 lines with op = \"tick\"", "ignored 12 more lines of 12 other kinds"});
 }
 
@@ -227,7 +228,7 @@ TEST_F(MappingActionTest, ALineThatAnInnerConditionExcludesIsAWarning) {
 TEST_F(MappingActionTest, ARuleWithoutConditionsIgnoresALineWithNoneOfItsFields) {
   Write("Map.tla", "---- MODULE Map ----\nEXTENDS Post\nVARIABLE event\nMapping == Send(event.to, event.n)\n====\n");
   const auto run = [&](const std::string& log) { return Check({Write("log.jsonl", log), "--map", Path("Map.tla")}); };
-  Expect(run("starting up\n" + Send(1)), 0, {"ignored 1 line with no to"});
+  Expect(run("starting up\n" + Send(1)), 0, {"ignored 1 line with no rule"});
   Expect(run(Send(1) + "{\"n\": 1}\n"), 3, {"the line has no field to", "the line           {\"n\": 1}"});
 }
 

@@ -207,6 +207,7 @@ SpecSide TraceInput::LoadSide(const std::string& spec_file) {
                                  options_.maps.size() == 1 ? shared_.get() : nullptr, history(), given_.later_parts);
   side.c.sources = sources_;
   if (side.mapping) side.mapping->ReadAs(given_.line_choices);
+  if (side.mapping && options_.shows_ignored) side.mapping->KeepIgnoredText();
   if (side.checker && allows_shortcuts_) side.checker->AllowEarlyNarrowing(has_taken_shortcut_);
   return side;
 }

@@ -11,6 +11,7 @@
 #include "checker/observe/exchange.h"
 #include "checker/report/cause_finder.h"
 #include "checker/report/phrases.h"
+#include "trace/file/log/step_lines.h"
 #include "trace/file/raw_text.h"
 #include "trace/file/run.h"
 #include "trace/value/event_names.h"
@@ -127,6 +128,9 @@ EventTable::EventTable(const report::CheckCase& c, const Options& options,
     const std::optional<std::int64_t> time_ns = clock.TimeOf(stream.written());
     if (where.index < options.first) continue;
     maker.Add(*event, where, time_ns);
+    if (options.is_step && !named_events.contains(where.index) &&
+        trace::file::IsIgnoredLine(stream.written(), options.is_step))
+      rows_.back().line = "(ignored; --show-ignored shows its text)";
   }
   ReadLines(c.reading->lanes.reader);
 }

@@ -37,6 +37,7 @@ class EventTable {
     std::uint64_t last = 0;
     const observe::Mapping* mapping = nullptr;  // with one, the fields of a line are no claim
     const KeptLines* kept = nullptr;            // with these, the trace is not read
+    trace::file::IsStep is_step = {};           // with it, the text of ignored lines is left out
   };
 
   // The table is empty for a pipe. `named_events` have a step that names their action, so their claims are left out.

@@ -51,7 +51,10 @@ PackedRun PackRun(const SpecSide& side, const CheckOptions& options, const repor
   const std::uint64_t last =
       has_stopped ? std::clamp(steps.LastEvent(), end, end + PageOptions::kEventsMax) + kLaterEventsMax : end;
   std::uint64_t count = std::min(end + 1 - std::min(steps.FirstEvent(), end + 1), PageOptions::kEventsMax);
-  const EventTable events(c, {end + 1 - count, last, side.mapping.get(), kept}, steps.EventsWithActions());
+  EventTable::Options shown{end + 1 - count, last, side.mapping.get(), kept};
+  if (side.mapper && !options.shows_ignored)
+    shown.is_step = [&side](const trace::file::LocatedEvent& line) { return side.mapper->IsStep(line); };
+  const EventTable events(c, shown, steps.EventsWithActions());
   while (true) {
     run.first_event = end + 1 - count;
     const double fill = TryPack(c, options, events, steps, run);

@@ -8,6 +8,7 @@
 #include "checker/observe/audit/saved_audit.h"
 #include "checker/observe/mapping/mapping_declarations.h"
 #include "tla/resolve/expr_parts.h"
+#include "trace/value/digest.h"
 #include "trace/value/doubt_kind.h"
 
 namespace kelpie::observe {
@@ -83,10 +84,11 @@ trace::Doubts WarningsOfLines(std::vector<SimilarLines::Line> lines) {
   trace::Doubts warnings;
   lines.resize(std::min(lines.size(), kWarningsOfCodeMax));
   for (const SimilarLines::Line& line : lines) {
-    warnings.push_back({trace::DoubtKind::kSimilarLine,
-                        {.file = line.file, .line = line.line},
-                        "this line with " + line.kind + " was ignored, but " + line.reason +
-                            "; give such lines a rule, or describe them in IgnoredLines"});
+    warnings.push_back(
+        {trace::DoubtKind::kSimilarLine,
+         {.file = line.file, .line = line.line},
+         "this line was ignored, but " + line.reason + "; give such lines a rule, or describe them in IgnoredLines"});
+    warnings.back().key = line.kind;
   }
   return warnings;
 }
@@ -105,10 +107,17 @@ void KeepFirstLine(Table& table, const typename Table::key_type& key, const type
   if (std::tie(entry.file, entry.line) < std::tie(known.file, known.line)) known = entry;
 }
 
+// Earlier releases saved the text of kinds and templates.
+std::string AsDigest(const std::string& text) {
+  const bool is_digest = text.size() == 16 && text.find_first_not_of("0123456789abcdef") == std::string::npos;
+  return is_digest ? text : trace::DigestOf(text);
+}
+
 void RestoreSimilarLine(const std::vector<std::string>& row, SimilarLines::Tables& tables) {
   const std::string& table = row[0];
-  const std::string& key = row[1];
-  const SimilarLines::Line line = LineOfRow(row);
+  const std::string key = table == "taken" || table == "ignored" ? row[1] : AsDigest(row[1]);
+  SimilarLines::Line line = LineOfRow(row);
+  if (!line.kind.empty()) line.kind = AsDigest(line.kind);
   if (table == "taken template") KeepFirstLine(tables.taken_templates, key, line);
   if (table == "ignored template") KeepFirstLine(tables.ignored_templates, key, line);
   if (table == "taken") KeepFirstLine(tables.taken, NumberInRow(key), line);
@@ -194,7 +203,7 @@ bool MappingAudit::IsDeclaredIgnored(const eval::State& frame) {
 
 void MappingAudit::NoteIgnored(const eval::State& frame, const trace::Claim& claim, const std::string& kind,
                                LinePlace place) {
-  similar_.NoteIgnored({states_.EventOf(frame), claim, kind, place});
+  similar_.NoteIgnored({states_.EventOf(frame), claim, trace::DigestOf(kind), place});
 }
 
 void MappingAudit::NoteComparisons() {

@@ -7,6 +7,7 @@
 
 #include "checker/observe/audit/saved_audit.h"
 #include "checker/observe/audit/unread_fields.h"
+#include "trace/value/digest.h"
 #include "trace/value/line_template.h"
 #include "trace/value/printable.h"
 #include "trace/value/text.h"
@@ -103,6 +104,7 @@ SimilarLines::SimilarLines(const MappingFormula& formula, MappedStates& states, 
 }
 
 // Single words and Booleans are constant, as labels and flags are. Numbers and collections are values.
+// The result is a digest, because a checkpoint keeps it.
 std::string SimilarLines::TemplateOfLine(const Value& event) const {
   std::string text;
   for (const auto& [name, field] : tested_fields_) {
@@ -118,13 +120,13 @@ std::string SimilarLines::TemplateOfLine(const Value& event) const {
     }
     text += '\t';
   }
-  if (!tests_keys_ || !event.is_function()) return text;
+  if (!tests_keys_ || !event.is_function()) return trace::DigestOf(text);
   std::uint64_t keys = 0;
   for (std::size_t i = 0; i < event.size(); ++i) {
     const Value key = event.Key(i);
     if (const std::string* const name = WordOfValue(&key)) keys += HashOfFieldName(*name);
   }
-  return text + std::to_string(keys);
+  return trace::DigestOf(text + std::to_string(keys));
 }
 
 void SimilarLines::NoteTemplate(const Value& event, LinePlace place) {

@@ -80,7 +80,7 @@ class MergedDoubts(EntityTest):
     def test_declared_lines_give_way_in_the_report_of_shards(self) -> None:
         noise: list[dict[str, object]] = [{"op": "x" * length, "level": "debug"} for length in range(1, 23)]
         check = self.write_parts(r'IgnoredLines == "level" \in DOMAIN event', *noise, *noise, {"op": "panic"})
-        self.assert_shards_equal_one_run(2, *check, "--jobs", "1")
+        self.assert_shards_equal_one_run(2, *check, "--jobs", "1", "--show-ignored")
         self.assertIn('ignored 8 lines with op = "panic"', run_verb(self.folder, "report", "1.json", "2.json").stdout)
 
     def test_a_listed_node_without_events_is_a_doubt_by_entity_too(self) -> None:

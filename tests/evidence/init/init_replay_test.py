@@ -315,7 +315,7 @@ Next == \E s \in {"n", "w"} : Supply(s)
                     "S.cfg": RENTAL_MODEL.format(1, 2), "Real.cfg": RENTAL_MODEL.format(25, 300)})
         self.summary = self.run_verb(0, "init", "--spec", "S.tla", "log", "--config", "Real.cfg")
         self.assertNotIn("warning", self.summary)
-        self.assertIn('ignored 3 lines with text like "* INFO shop: rental refused', self.expect(0, RENTAL_LOG))
+        self.assertIn('ignored 3 lines with no rule', self.expect(0, RENTAL_LOG))
         self.reject(RENTAL_LOG, "rental refused", "bike rented")
 
 

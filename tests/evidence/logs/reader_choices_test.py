@@ -201,7 +201,7 @@ class IgnoredLines(LogTest):
         self.write(mapping(LOCK_RULES + 'IgnoredLines == event.who = "cron"'))
         noise = lines("op=OP who=WHO", [("job" + letter, "cron") for letter in "abcdefghijklmnopqrstuvwxyz"] * 2)
         self.expect(0, noise + lines("op=OP who=WHO", GOOD) + "op=steal who=bob from=ann\n",
-                    'ignored 1 line with op = "steal"', "ignored 44 more")
+                    'ignored 1 line with op = "steal"', "ignored 44 more", options=["--show-ignored"])
 
     def test_a_line_that_differs_in_case_or_by_a_blank_is_similar(self) -> None:
         self.write(mapping('Mapping == \\/ Matches(event.text, "^ann took it$") /\\ Acquire("ann")\n'
