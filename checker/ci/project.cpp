@@ -31,6 +31,7 @@ const char* TypeText(KeyType type) {
     case KeyType::kNumber: return "a whole number from 0 on";
     case KeyType::kDecimal: return "a number";
     case KeyType::kText:
+    case KeyType::kOutput:
     case KeyType::kPath: return "a string";
     case KeyType::kTextOrFlag: return "a string, true or false";
     case KeyType::kTexts:
@@ -140,7 +141,11 @@ class ProjectReader {
     } else {
       for (const toml::node* element : ValuesOf(key, value)) {
         std::string text = ReadText(key, *element);
-        if (key.type == KeyType::kPath || key.type == KeyType::kPaths)
+        if (key.type == KeyType::kOutput && !MayProjectWrite(FolderOfProject(file_), text)) {
+          throw Mistake{setting.line, tla::Quoted(key.name) + " leads out of the project's repository: " + text,
+                        "name a path inside it, or remove the key and give " + setting.option + " on the command line"};
+        }
+        if (key.type == KeyType::kPath || key.type == KeyType::kPaths || key.type == KeyType::kOutput)
           text = setting.paths.emplace_back(std::filesystem::path(FolderOfProject(file_)) / text);
         setting.arguments.push_back(setting.option + "=" + text);
       }
@@ -333,7 +338,7 @@ std::map<std::string, std::string> ReadReportPaths(const std::string& file) {
     const toml::table root = toml::parse(file.empty() ? "" : ReadInputFile(file, kProjectMibMax).value_or(""));
     for (const ProjectKey& key : kReportKeys) {
       const std::optional<std::string> path = root["report"][key.name].value<std::string>();
-      if (path && key.type == KeyType::kPath)
+      if (path && key.type == KeyType::kOutput && MayProjectWrite(FolderOfProject(file), *path))
         paths["--" + std::string(key.name)] = std::filesystem::path(FolderOfProject(file)) / *path;
     }
   } catch (const toml::parse_error&) {

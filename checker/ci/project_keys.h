@@ -6,7 +6,7 @@
 
 namespace kelpie::ci {
 
-enum class KeyType : std::uint8_t { kFlag, kNumber, kDecimal, kText, kTexts, kTextOrFlag, kPath, kPaths };
+enum class KeyType : std::uint8_t { kFlag, kNumber, kDecimal, kText, kTexts, kTextOrFlag, kPath, kPaths, kOutput };
 
 struct ProjectKey {
   std::string_view name;
@@ -29,7 +29,7 @@ inline constexpr ProjectKey kCheckKeys[] = {
     {"accept-doubt", KeyType::kTexts},
     {"accept", KeyType::kPath},
     {"keep-going", KeyType::kFlag},
-    {"write-failures", KeyType::kPath},
+    {"write-failures", KeyType::kOutput},
     {"max-entities", KeyType::kNumber},
     {"require-coverage", KeyType::kFlag},
     {"require-end", KeyType::kFlag},
@@ -42,6 +42,7 @@ inline constexpr ProjectKey kCheckKeys[] = {
     {"depth-first", KeyType::kFlag},
     {"coverage", KeyType::kFlag},
     {"sensitivity", KeyType::kFlag},
+    {"show-ignored", KeyType::kFlag},
     {"no-caches", KeyType::kFlag},
     {"jobs", KeyType::kNumber},
     {"seconds", KeyType::kNumber},
@@ -71,19 +72,19 @@ inline constexpr ProjectKey kCheckKeys[] = {
 
 // Those that `check` has too, with the same meaning, so that [defaults] may give them.
 inline constexpr ProjectKey kSharedDriveKeys[] = {
-    {"spec", KeyType::kPaths},         {"config", KeyType::kPath},      {"map", KeyType::kPaths},
-    {"library", KeyType::kPaths},      {"explored", KeyType::kPaths},   {"hidden", KeyType::kTexts},
-    {"strict", KeyType::kFlag},        {"coverage", KeyType::kFlag},    {"no-caches", KeyType::kFlag},
-    {"repairs", KeyType::kNumber},     {"max-depth", KeyType::kNumber}, {"max-frontier", KeyType::kNumber},
-    {"max-hidden", KeyType::kNumber},  {"max-set", KeyType::kNumber},   {"constant", KeyType::kTexts},
-    {"accept-doubt", KeyType::kTexts},
+    {"spec", KeyType::kPaths},         {"config", KeyType::kPath},       {"map", KeyType::kPaths},
+    {"library", KeyType::kPaths},      {"explored", KeyType::kPaths},    {"hidden", KeyType::kTexts},
+    {"strict", KeyType::kFlag},        {"coverage", KeyType::kFlag},     {"no-caches", KeyType::kFlag},
+    {"repairs", KeyType::kNumber},     {"max-depth", KeyType::kNumber},  {"max-frontier", KeyType::kNumber},
+    {"max-hidden", KeyType::kNumber},  {"max-set", KeyType::kNumber},    {"constant", KeyType::kTexts},
+    {"accept-doubt", KeyType::kTexts}, {"show-ignored", KeyType::kFlag},
 };
 
 inline constexpr ProjectKey kDriveKeys[] = {
     {"runs", KeyType::kNumber},     {"depth", KeyType::kNumber},      {"seconds", KeyType::kNumber},
     {"seed", KeyType::kNumber},     {"jobs", KeyType::kNumber},       {"timeout", KeyType::kNumber},
     {"strategy", KeyType::kText},   {"goal", KeyType::kText},         {"covered", KeyType::kPaths},
-    {"out", KeyType::kPath},        {"max-states", KeyType::kNumber}, {"max-shrink", KeyType::kNumber},
+    {"out", KeyType::kOutput},      {"max-states", KeyType::kNumber}, {"max-shrink", KeyType::kNumber},
     {"max-line", KeyType::kNumber}, {"max-log", KeyType::kNumber},    {"keep-going", KeyType::kFlag},
 };
 
@@ -103,8 +104,9 @@ inline constexpr ProjectKey kDiffKeys[] = {
 };
 
 inline constexpr ProjectKey kReportKeys[] = {
-    {"sarif", KeyType::kPath}, {"markdown", KeyType::kPath},   {"lcov", KeyType::kPath},      {"junit", KeyType::kPath},
-    {"html", KeyType::kPath},  {"html-title", KeyType::kText}, {"save-json", KeyType::kPath},
+    {"sarif", KeyType::kOutput},     {"markdown", KeyType::kOutput}, {"lcov", KeyType::kOutput},
+    {"junit", KeyType::kOutput},     {"html", KeyType::kOutput},     {"html-title", KeyType::kText},
+    {"save-json", KeyType::kOutput},
 };
 
 }  // namespace kelpie::ci

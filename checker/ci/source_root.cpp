@@ -1,5 +1,7 @@
 #include "checker/ci/source_root.h"
 
+#include <algorithm>
+#include <deque>
 #include <system_error>
 
 namespace kelpie::ci {
@@ -10,6 +12,38 @@ std::optional<std::filesystem::path> FindRepositoryRoot(const std::filesystem::p
     if (std::filesystem::exists(folder / ".git", ignored)) return folder;
     if (folder == folder.parent_path()) return std::nullopt;
   }
+}
+
+// weakly_canonical would stop resolving links at the first missing folder, which is created later.
+bool MayProjectWrite(const std::string& folder, const std::string& path) {
+  namespace fs = std::filesystem;
+  constexpr int kLinksMax = 40;  // the kernel's limit
+  std::error_code error;
+  fs::path reached = fs::canonical(folder.empty() ? "." : folder, error);
+  if (error) return false;
+  const fs::path root = FindRepositoryRoot(reached).value_or(reached);
+  const auto is_inside = [&] {
+    const auto [in_root, below] = std::ranges::mismatch(root, reached);
+    return in_root == root.end() && std::find(below, reached.end(), ".git") == reached.end();
+  };
+  std::deque<fs::path> names = {path};
+  for (int link_count = 0; !names.empty();) {
+    const fs::path name = std::move(names.front());
+    names.pop_front();
+    if (std::distance(name.begin(), name.end()) > 1) {
+      names.insert(names.begin(), name.begin(), name.end());
+      continue;
+    }
+    if (name.empty() || name == ".") continue;
+    reached = name == ".." ? reached.parent_path() : reached / name;
+    const fs::file_status status = fs::symlink_status(reached, error);
+    if (!fs::exists(status) && !is_inside()) return false;
+    if (!fs::is_symlink(status)) continue;
+    names.push_front(fs::read_symlink(reached, error));
+    if (error || ++link_count > kLinksMax) return false;
+    reached = reached.parent_path();
+  }
+  return is_inside();
 }
 
 SourceRoot::SourceRoot(const std::string& folder) {

@@ -11,6 +11,10 @@ namespace kelpie::ci {
 // The nearest folder with a `.git`, from the current folder upwards.
 [[nodiscard]] std::optional<std::filesystem::path> FindRepositoryRoot(const std::filesystem::path& start = ".");
 
+// Whether a project file in `folder` may name `path`, which is relative to it, as an output. Behind all symbolic links
+// it must lie in the repository of that folder, or without one in the folder itself, and not in a `.git`.
+[[nodiscard]] bool MayProjectWrite(const std::string& folder, const std::string& path);
+
 class SourceRoot {
  public:
   // An empty `folder` stands for the root of the repository, or for the current folder if there is no repository.

@@ -7,6 +7,7 @@
 
 #include "checker/ci/input_file.h"
 #include "checker/cli/default_jobs.h"
+#include "checker/cli/older_reports.h"
 #include "checker/cli/verb_support.h"
 #include "checker/entities/entity_check.h"
 #include "checker/os/stack.h"
@@ -86,6 +87,7 @@ std::optional<int> CheckPlan::Read(const std::vector<std::string>& words, std::o
   const std::optional<int> exit = arguments->Parse(words, out, err);
   if (arguments->traces.empty())
     project_file_ = arguments->project_file.empty() ? ci::FindProjectFile().value_or("") : arguments->project_file;
+  if (exit != 0) RemoveOlderReports(words, project_file_, err);
   if (exit) return exit;
   ci::Expected<void> status;
   if (arguments->traces.empty()) {

@@ -9,7 +9,6 @@
 #include "checker/ci/project_results.h"
 #include "checker/cli/check_plan.h"
 #include "checker/cli/deadline.h"
-#include "checker/cli/older_reports.h"
 #include "checker/cli/progress_display.h"
 #include "checker/cli/verb_support.h"
 #include "checker/cli/verbs.h"
@@ -27,7 +26,7 @@ namespace kelpie::cli {
 
 namespace {
 
-// The modules and default model files are not known yet; the plan recognizes them by their content.
+// The modules and default model files are not known yet; no output replaces such a file.
 void PlanCheckInputs(const CheckArguments& arguments, trace::io::OutputPlan& plan) {
   const CheckOptions& options = arguments.check;
   for (const std::string& trace : arguments.traces) plan.AddTraceInput(trace);  // of all shards
@@ -78,7 +77,6 @@ struct Findings {
   std::ostream* early_out = nullptr;  // gets the beginning of the text before repairs are searched for; may be null
   std::string printed = {};           // there
   std::optional<ci::InputDigests> digests = {};  // of a project
-  bool is_reported = false;
 };
 
 Result<std::vector<TraceResult>> CheckWithProgress(const std::vector<std::string>& traces,
@@ -286,7 +284,6 @@ std::optional<bool> ReportFindings(Findings& findings, CheckPlan& work, ReportFi
                             : outputs.ForLog(is_project ? ci::TextSummary(*model) : FindingsText(findings), *model));
   out.flush();  // a report may go to the same file or terminal
   if (!Succeeded(arguments.check.evaluation.outside.plan->Check(), err)) return std::nullopt;
-  findings.is_reported = true;
   const bool are_files_written = files.Write(findings.results, arguments.check, err);
   return outputs.Write(*model, json, err) && are_files_written;
 }
@@ -321,8 +318,8 @@ int RunPlan(CheckPlan& work, Findings& findings, std::ostream& out, std::ostream
   CheckArguments& arguments = work.shared();
   if (!arguments.check.page.expressions.empty() && !arguments.check.page.is_wanted && arguments.check.at == 0)
     return ReportBadInput("--eval needs --at N for one event, or --html FILE for all", err);
-  work.CreateReportFolders();
   if (!Succeeded(PlanCheckFiles(work)->Check(), err) || !MayMinimize(arguments.minimize, err)) return 3;
+  work.CreateReportFolders();
   std::vector<report::OtherCoverage> other_coverage;
   for (const CheckJob& job : work.jobs()) {
     auto other = ReadOtherCoverage(job.arguments->explored_files, job.arguments->covered_files, err);
@@ -361,9 +358,7 @@ int RunCheck(int argc, const char* const* argv, std::ostream& out, std::ostream&
   CheckPlan work;
   Findings findings;
   const std::optional<int> early_exit = work.Read({argv + 1, argv + argc}, out, err);
-  const int exit = early_exit ? *early_exit : RunPlan(work, findings, out, err);
-  if (exit >= 3 && !findings.is_reported) RemoveOlderReports({argv + 1, argv + argc}, work.project_file(), err);
-  return exit;
+  return early_exit ? *early_exit : RunPlan(work, findings, out, err);
 }
 
 }  // namespace kelpie::cli

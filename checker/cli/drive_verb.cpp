@@ -1,4 +1,5 @@
 #include <algorithm>
+#include <array>
 #include <filesystem>
 #include <iterator>
 #include <memory>
@@ -55,6 +56,15 @@ ci::Expected<std::unique_ptr<DriveArguments>> MakeDriveJob(const ci::Project& pr
   return arguments;
 }
 
+// Empty if the call runs no drives of a project.
+std::string ProjectFileOf(const DriveArguments& command_line, const std::vector<std::string>& words) {
+  const auto is_given = [&](const char* option) { return command_line.IsGiven(option); };
+  if (std::ranges::any_of(std::array{"--spec", "--map", "--config", "--export"}, is_given) ||
+      !command_line.drive.command.empty() || std::ranges::count(words, "--") > 0)
+    return "";
+  return is_given("--project") ? command_line.project_file : ci::FindProjectFile().value_or("");
+}
+
 ci::Expected<DriveJobs> MakeDriveJobs(std::unique_ptr<DriveArguments> command_line,
                                       const std::vector<std::string>& words) {
   const char* const verb = "kelpie drive";
@@ -70,7 +80,7 @@ ci::Expected<DriveJobs> MakeDriveJobs(std::unique_ptr<DriveArguments> command_li
   }
   if (is_given("--spec") || is_given("--map") || is_given("--config") || std::ranges::count(words, "--") > 0)
     return ci::InputError(verb, "no adapter is given", hint);
-  const std::string file = is_given("--project") ? command_line->project_file : ci::FindProjectFile().value_or("");
+  const std::string file = ProjectFileOf(*command_line, words);
   if (file.empty())
     return ci::InputError(verb, "no adapter is given, and there is no kelpie.toml in this folder or above it", hint);
   const auto project = ci::ReadProject(file, ci::ProjectUse::kDrives, command_line->only);
@@ -173,23 +183,20 @@ int RunDrive(int argc, const char* const* argv, std::ostream& out, std::ostream&
   os::ExitOnStackOverflow();
   const std::vector<std::string> words(argv + 1, argv + argc);
   auto command_line = std::make_unique<DriveArguments>();
-  // The words after -- are the adapter's.
-  const auto end = [&](int exit) {
-    if (exit >= 3) RemoveOlderReports({words.begin(), std::ranges::find(words, "--")}, "", err);
-    return exit;
-  };
-  if (const auto exit = command_line->Parse(words, out, err)) return end(*exit);
+  const std::optional<int> exit = command_line->Parse(words, out, err);
+  if (exit != 0) RemoveOlderReports(words, ProjectFileOf(*command_line, words), err);
+  if (exit) return *exit;
   const ci::Expected<DriveJobs> jobs = MakeDriveJobs(std::move(command_line), words);
-  if (!jobs) return end(ReportBadInput(jobs.error(), err));
-  if (!Succeeded(PlanDriveFiles(*jobs)->Check(), err)) return end(3);
+  if (!jobs) return ReportBadInput(jobs.error(), err);
+  if (!Succeeded(PlanDriveFiles(*jobs)->Check(), err)) return 3;
   ReportFiles files(jobs->front()->reports);
-  if (!files.Open(err) || !jobs->front()->ci_outputs.Open(err)) return end(3);
+  if (!files.Open(err) || !jobs->front()->ci_outputs.Open(err)) return 3;
   std::vector<DriveResult> results;
   for (const auto& job : *jobs) {
     const auto other = ReadOtherCoverage(job->explored_files, job->covered_files, err);
-    if (!other) return end(3);
+    if (!other) return 3;
     Result<DriveResult> result = DriveWithProgress(*job, *other);
-    if (!result) return end(ReportError(result.error(), err));
+    if (!result) return ReportError(result.error(), err);
     if (results.emplace_back(std::move(*result)).is_interrupted) break;
   }
   return ReportDrives(results, *jobs, files, out, err);

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <ostream>
 
+#include "checker/cli/older_reports.h"
 #include "checker/cli/tlc_options.h"
 #include "checker/cli/verb_support.h"
 #include "checker/cli/verbs.h"
@@ -290,7 +291,9 @@ int RunExplore(int argc, const char* const* argv, std::ostream& out, std::ostrea
       "Model-checks a TLA+ specification by a breadth-first search of its reachable states. TLC's options, such as "
       "-workers, are accepted too. Exit code: 0 no violation, 1 violation, 2 inconclusive, 3 bad input.");
   ExploreArguments o;
-  if (const auto exit = ParseExploreArguments(command, argc, argv, o, out, err)) return *exit;
+  const std::optional<int> early_exit = ParseExploreArguments(command, argc, argv, o, out, err);
+  if (early_exit != 0) RemoveOlderReports({argv + 1, argv + argc}, "", err);
+  if (early_exit) return *early_exit;
   const Result<Spec> spec = LoadSpec(o.spec);
   if (!spec && spec.error().kind != Error::Kind::kBadInput) return ReportError(spec.error(), err);
 

@@ -3,12 +3,13 @@
 #include <algorithm>
 #include <array>
 #include <filesystem>
-#include <fstream>
 #include <ostream>
 #include <string_view>
 #include <system_error>
 
 #include "checker/ci/project.h"
+#include "trace/io/file_content.h"
+#include "trace/io/output_file.h"
 #include "trace/value/printable.h"
 
 namespace kelpie::cli {
@@ -23,31 +24,27 @@ bool IsReportOption(std::string_view word) {
   return std::ranges::find(kOptions, word) != kOptions.end();
 }
 
-bool IsOwnReport(const fs::path& file) {
-  std::string start(1024, '\0');
-  std::ifstream(file, std::ios::binary).read(start.data(), std::ssize(start));
-  const auto has = [&](std::string_view text) { return start.find(text) != std::string::npos; };
-  return start.starts_with("<!-- kelpie report -->") || has("<testsuites name=\"kelpie") ||
-         (start.starts_with('{') && (has("\"kelpie.check/") || has("\"kelpie.diff") || has("\"Kelpie\""))) ||
-         (start.starts_with("<!DOCTYPE html>") && has("--soft:")) || (start.starts_with("TN:\nSF:") && has(".tla\n"));
-}
-
 // Only a JSON result is ever read from a folder.
-bool MayBeInput(const fs::path& file, const std::string& word) {
+bool MayBeInput(const fs::path& file, const std::string& word, bool reads_folders) {
   std::error_code error;
   const fs::path input = fs::canonical(word, error);
   if (error) return false;
   return fs::equivalent(file, input, error) ||
-         (file.extension() == ".json" && std::ranges::mismatch(input, file).in1 == input.end());
+         (reads_folders && file.extension() == ".json" && std::ranges::mismatch(input, file).in1 == input.end());
 }
 
 }  // namespace
 
-void RemoveOlderReports(const std::vector<std::string>& words, const std::string& project_file, std::ostream& err) {
+void RemoveOlderReports(const std::vector<std::string>& words, const std::string& project_file, std::ostream& err,
+                        bool reads_folders) {
   std::vector<std::string> reports;
   std::vector<std::string> given;
   std::vector<std::string> others;
   for (std::size_t i = 0; i < words.size(); ++i) {
+    if (words[i] == "--") {
+      others.insert(others.end(), words.begin() + static_cast<std::ptrdiff_t>(i), words.end());
+      break;
+    }
     const std::size_t equals = words[i].starts_with("--") ? words[i].find('=') : std::string::npos;
     const std::string option = words[i].substr(0, equals);
     const bool is_report = IsReportOption(option);
@@ -61,11 +58,11 @@ void RemoveOlderReports(const std::vector<std::string>& words, const std::string
   for (const std::string& report : reports) {
     std::error_code error;
     const fs::path file = fs::canonical(report, error);
-    if (error || !fs::is_regular_file(file, error) || !IsOwnReport(file) ||
-        std::ranges::any_of(others, [&](const std::string& word) { return MayBeInput(file, word); }))
+    if (error || !fs::is_regular_file(file, error) || trace::io::ContentOf(file) != trace::io::FileContent::kReport ||
+        std::ranges::any_of(others, [&](const std::string& word) { return MayBeInput(file, word, reads_folders); }))
       continue;
-    err << (fs::remove(file, error) ? "note: removed " : "warning: cannot remove ") << trace::PrintableLine(report)
-        << ", which is the report of an earlier call\n";
+    if (!trace::io::OutputFile(report).RemoveOlder().ok())
+      err << "warning: cannot remove " << trace::PrintableLine(report) << ", which is the report of an earlier call\n";
   }
 }
 

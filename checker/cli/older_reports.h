@@ -1,6 +1,6 @@
-// A call that ends without a result removes the reports of an earlier call, so that none of them stands for it.
+// A call removes the reports of an earlier one when it starts, so that none of them stands for it, however it ends.
 //
-//   if (exit >= 3 && !has_written) RemoveOlderReports({argv + 1, argv + argc}, project_file, err);
+//   if (early_exit != 0) RemoveOlderReports(words, project_file, err);   // --help removes nothing
 #pragma once
 
 #include <iosfwd>
@@ -10,8 +10,9 @@
 namespace kelpie::cli {
 
 // Takes the files that `words` or the table [report] name as reports, also if the rest of them is wrong. It removes
-// only those that Kelpie wrote, and that are not among the other words or in a folder of them.
+// only those that Kelpie wrote, and that are not among the other words or, with `reads_folders`, in a folder of them.
 // `project_file` is empty if the call writes no reports of a project.
-void RemoveOlderReports(const std::vector<std::string>& words, const std::string& project_file, std::ostream& err);
+void RemoveOlderReports(const std::vector<std::string>& words, const std::string& project_file, std::ostream& err,
+                        bool reads_folders = false);
 
 }  // namespace kelpie::cli

@@ -113,13 +113,15 @@ int RunReport(int argc, const char* const* argv, std::ostream& out, std::ostream
       {"kelpie report results --github --sarif kelpie.sarif", "Annotate a pull request from the shards in a folder."},
   });
   bool is_of_project = true;  // until the results show otherwise
+  const auto remove_reports = [&] { RemoveOlderReports({argv + 1, argv + argc}, project_file, err, true); };
   const auto fail = [&](const std::string& message) {
     err << message << (message.empty() ? "" : "\n");
     if (project_file.empty() && is_of_project) project_file = ci::FindProjectFile().value_or("");
-    RemoveOlderReports({argv + 1, argv + argc}, project_file, err);
+    remove_reports();
     return 3;
   };
   if (const auto exit = command.Parse(argc, argv, out, err)) return *exit == 0 ? 0 : fail("");
+  remove_reports();
 
   const auto files = ci::FindResultFiles(paths);
   if (!files) return fail(files.error());
@@ -136,6 +138,7 @@ int RunReport(int argc, const char* const* argv, std::ostream& out, std::ostream
   if (project_file.empty() && is_of_project) project_file = ci::FindProjectFile().value_or("");
   ci::Freshness freshness;
   if (!project_file.empty()) {
+    remove_reports();
     const auto project = ci::ReadProject(project_file, ci::ProjectUse::kReports);
     if (!project) return fail(project.error());
     auto verified = ci::VerifyResults(*project, merged->origins, is_partial || !is_of_project);

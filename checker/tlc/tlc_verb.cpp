@@ -239,8 +239,7 @@ class ModelRun {
     for (const std::string& module : spec_.program->spec->module_files) plan_->AddInput(module);
     plan_->AddInput(spec_.config_file);
     plan_->AddOutput({"-dump", settings_.dump_file});
-    // Printed records and JSON lines look like a trace.
-    plan_->AddOutput({"-userFile", settings_.user_file, trace::io::PlannedOutput::Kind::kTrace});
+    plan_->AddOutput({"-userFile", settings_.user_file, trace::io::PlannedOutput::Kind::kOfTlc});
     if (!Succeeded(plan_->Check())) return false;
     if (!traces_.Prepare(options)) return Fail(traces_.error()) == kExitSuccess;
     for (const std::string& warning : traces_.warnings()) messages_.Warning(Code::kGeneral, warning);

@@ -101,7 +101,8 @@ bool TraceFiles::Prepare(ExploreOptions& explore) {
   }
   for (const TraceFileOptions::File& file : options_.dumped) {
     if (IsJsonFormat(file.format)) {
-      plan_.AddOutput({"-dumpTrace", file.path, trace::io::PlannedOutput::Kind::kTrace, {}});
+      using Kind = trace::io::PlannedOutput::Kind;
+      plan_.AddOutput({"-dumpTrace", file.path, file.format == "tlc" ? Kind::kOfTlc : Kind::kTrace, {}});
     } else if (!MayWriteModule("-dumpTrace", file.path)) {
       return false;
     }

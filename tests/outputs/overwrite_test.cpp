@@ -70,7 +70,8 @@ TEST_F(Overwrite, AReportReplacesNoTraceSpecificationOrModelFile) {
       ExpectRefused(command + file, "would replace");
     }
   }
-  ExpectRefused("kelpie check --junit *.jsonl --spec Say.tla", "--junit would replace a trace");
+  ExpectRefused("kelpie check --junit *.jsonl --spec Say.tla",
+                "--junit would replace a file that Kelpie did not write");
   ExpectRefused("kelpie trace merge good.jsonl -o Say.tla", "a specification");
   ExpectRefused("kelpie trace convert good.jsonl Say.cfg", "a model file");
 }
@@ -113,6 +114,8 @@ TEST_F(Overwrite, DataFilesOfASpecificationAreInputsAndOutputsToo) {
   Write("Reads.tla", "---- MODULE Reads ----\nEXTENDS Flip, CSV\nASSUME CSVRecords(\"data.csv\") = 1\n====\n");
   Write("Writes.tla", "---- MODULE Writes ----\nEXTENDS Flip, Json\nASSUME JsonSerialize(\"Base.tla\", <<1>>)\n====\n");
   ASSERT_EQ(Shell("kelpie explore Reads.tla").exit, 0);
+  ExpectRefused("kelpie explore Reads.tla --junit data.csv", "Kelpie did not write");
+  Write("data.csv", "");
   ExpectRefused("kelpie explore Reads.tla --junit data.csv", "which this call reads");
   ExpectRefused("kelpie explore Writes.tla --allow-write . >&2", "which this call reads");
 }

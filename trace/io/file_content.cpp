@@ -1,7 +1,6 @@
 #include "trace/io/file_content.h"
 
 #include <algorithm>
-#include <array>
 #include <filesystem>
 #include <fstream>
 #include <initializer_list>
@@ -14,85 +13,94 @@ namespace kelpie::trace::io {
 
 namespace {
 
-std::string_view SkipAny(std::string_view text, std::string_view characters) {
-  return text.substr(std::min(text.find_first_not_of(characters), text.size()));
-}
+using Tokens = std::initializer_list<std::string_view>;
 
-// Consumes `token` and the white space before it.
-bool ConsumeToken(std::string_view& text, std::string_view token) {
-  const std::string_view rest = SkipAny(text, " \t\r\n");
-  if (!rest.starts_with(token)) return false;
-  text = rest.substr(token.size());
+// White space may stand before each token.
+bool ConsumeTokens(std::string_view& text, Tokens tokens) {
+  std::string_view rest = text;
+  for (const std::string_view token : tokens) {
+    rest.remove_prefix(std::min(rest.find_first_not_of(" \t\r\n"), rest.size()));
+    if (!rest.starts_with(token)) return false;
+    rest.remove_prefix(token.size());
+  }
+  text = rest;
   return true;
 }
 
-bool HasKeysInOrder(std::string_view line, std::initializer_list<std::string_view> keys) {
+bool BeginsWithTokens(std::string_view text, Tokens tokens) { return ConsumeTokens(text, tokens); }
+
+// The text begins with the first part, and has the others behind it.
+bool HasPartsInOrder(std::string_view text, Tokens parts) {
+  if (!text.starts_with(*parts.begin())) return false;
   std::size_t at = 0;
-  for (const std::string_view key : keys) at = line.find(key, at);
+  for (const std::string_view part : parts) at = text.find(part, at);
   return at != std::string_view::npos;
 }
 
-bool IsEarlierResult(std::string_view text) {
-  for (const std::string_view start : {"<?xml", "<!DOCTYPE html", "digraph ", "strict digraph ", "<!-- kelpie "}) {
-    if (text.starts_with(start)) return true;
-  }
-  // The lines of --write-order and --write-failures.
+// Other formats of Kelpie, such as those in the data folder of a node, are no outputs.
+bool HasFormat(std::string_view text, Tokens names) {
+  (void)ConsumeTokens(text, {"{", R"("witness")", ":"});
+  return ConsumeTokens(text, {"{", R"("format")", ":", R"("kelpie.)"}) &&
+         std::ranges::any_of(names, [&](std::string_view name) { return text.starts_with(name); });
+}
+
+bool IsOwnReport(std::string_view text) {
+  const std::string_view start = text.substr(0, 1024);
+  return HasFormat(text, {"check/", "diff", "explore/", "inductive/", "export/", "bench_comparison/", "error/"}) ||
+         text.starts_with("<!-- kelpie ") || HasPartsInOrder(start, {"<?xml", "?>\n<testsuites name=\"kelpie "}) ||
+         HasPartsInOrder(text, {"<!DOCTYPE html>\n<html lang=\"en\"><head><meta charset=\"utf-8\"/>", "--soft:"}) ||
+         HasPartsInOrder(start, {"<!doctype html>", "content=\"kelpie.bench_page/"}) ||
+         (BeginsWithTokens(text, {"{", R"("$schema")"}) &&
+          HasPartsInOrder(start, {"{", "sarif", R"("driver")", R"("Kelpie")"})) ||
+         (text.starts_with("TN:\nSF:") && text.substr(0, text.find('\n', 4)).ends_with(".tla"));
+}
+
+// The file of --partition.
+bool IsPartitionLine(std::string_view line) {
+  if (line == "times") return true;
+  const bool is_end = ConsumeTokens(line, {"end "});
+  const auto blank_count = std::ranges::count(line, ' ');
+  return line.find_first_not_of("0123456789 ,*") == std::string_view::npos &&
+         (is_end ? line.starts_with("0 0 0 ") : blank_count == 4 && HasPartsInOrder(line, {"", " 1 "}));
+}
+
+bool IsOwnResult(std::string_view text) {
   const std::string_view line = text.substr(0, text.find('\n'));
-  if (HasKeysInOrder(line, {R"({"spec":)", R"(,"trace":)", R"(,"index":)", R"(,"node":)", R"(,"kind":)"}) ||
-      HasKeysInOrder(line, {R"({"entity":)", R"(,"verdict":)", R"(,"cause":)", R"(,"accepted":)", R"(,"file":)"}))
-    return true;
-  if (!ConsumeToken(text, "{")) return false;
-  if (ConsumeToken(text, R"("$schema")")) return text.substr(0, text.find(',')).find("sarif") != std::string_view::npos;
-  if (ConsumeToken(text, R"("witness")") && !(ConsumeToken(text, ":") && ConsumeToken(text, "{"))) return false;
-  return ConsumeToken(text, R"("format")") && ConsumeToken(text, ":") && ConsumeToken(text, R"("kelpie.)");
+  return HasFormat(text, {"witness/", "checkpoint/", "entity_checkpoint/", "states/", "baseline/", "bench_baseline/",
+                          "graph/", "at/", "recheck/"}) ||
+         HasPartsInOrder(line, {R"({"spec":)", R"(,"trace":)", R"(,"index":)", R"(,"node":)", R"(,"kind":)"}) ||
+         HasPartsInOrder(line, {R"({"entity":)", R"(,"verdict":)", R"(,"cause":)", R"(,"accepted":)", R"(,"file":)"}) ||
+         (line.starts_with("digraph \"") &&
+          text.substr(line.size()).starts_with("\n  node [shape=box, fontname=\"monospace\"];\n")) ||
+         line == "digraph DiskGraph {" || line == "strict digraph DiskGraph {" || line == "State 1:" ||
+         IsPartitionLine(line);
 }
 
-bool IsModuleHeader(std::string_view line) {
-  const std::size_t dashes = line.find("----");
-  return dashes != std::string_view::npos && SkipAny(line.substr(dashes), "- \t").starts_with("MODULE");
-}
-
-bool IsModelStatement(std::string_view line) {
-  constexpr auto kKeywords = std::to_array<std::string_view>(
-      {"SPECIFICATION", "INIT", "NEXT", "CONSTANT", "CONSTANTS", "INVARIANT", "INVARIANTS", "PROPERTY", "PROPERTIES",
-       "CONSTRAINT", "CONSTRAINTS", "CHECK_DEADLOCK", "POSTCONDITION"});
-  return std::find(kKeywords.begin(), kKeywords.end(), line.substr(0, line.find_first_of(" \t"))) != kKeywords.end();
-}
-
-FileContent ContentOfText(std::string_view text) {
-  if (text.starts_with(file::kMagic)) return FileContent::kTrace;
-  if (text.starts_with("\xEF\xBB\xBF")) text.remove_prefix(3);
-  if (SkipAny(text, " \t\r\n").starts_with("{\"")) return FileContent::kTrace;
-  FileContent content = FileContent::kOther;
-  for (std::string_view rest = text; !(rest = SkipAny(rest, " \t\r\n")).empty();) {
-    const std::string_view line = rest.substr(0, rest.find_first_of("\r\n"));
-    rest.remove_prefix(line.size());
-    if (IsModuleHeader(line)) return FileContent::kSpecification;
-    if (content != FileContent::kOther) continue;
-    if (line.starts_with('{')) content = FileContent::kTrace;
-    if (IsModelStatement(line)) content = FileContent::kModelFile;
-  }
-  const auto is_binary = [](unsigned char c) { return c < ' ' && (c < '\t' || c > '\r') && c != '\x1b'; };
-  return content == FileContent::kOther && std::any_of(text.begin(), text.end(), is_binary) ? FileContent::kBinary
-                                                                                            : content;
+bool IsOwnTrace(std::string_view text) {
+  return text.starts_with(file::kMagic) || text.starts_with(R"({"header":{"format":"kelpie.trace/)") ||
+         HasPartsInOrder(text.substr(0, text.find('\n')), {R"({"#meta":{"format":"ITF")", R"(\"kelpie.trace/)"}) ||
+         BeginsWithTokens(text, {"{", R"("counterexample")", ":", "{"}) ||
+         (BeginsWithTokens(text, {"{", R"("vars")"}) && HasPartsInOrder(text, {"{", R"("counterexample")"}));
 }
 
 }  // namespace
 
 FileContent ContentOf(const std::string& path) {
-  constexpr std::size_t kHeadSizeBytes = std::size_t{1} << 20U;
+  constexpr std::size_t kHeadSizeBytes = std::size_t{1} << 16U;
   std::ifstream file(path, std::ios::binary);
   if (!file) return FileContent::kUnreadable;
   std::string head(kHeadSizeBytes, '\0');
   file.read(head.data(), kHeadSizeBytes);
   head.resize(static_cast<std::size_t>(file.gcount()));
-  if (IsEarlierResult(head)) return FileContent::kOther;
+  if (IsOwnReport(head)) return FileContent::kReport;
+  if (IsOwnResult(head)) return FileContent::kResult;
+  if (IsOwnTrace(head)) return FileContent::kTrace;
   std::error_code error;
   for (const std::filesystem::path& name : {std::filesystem::path(path), std::filesystem::canonical(path, error)}) {
     if (name.extension() == ".tla") return FileContent::kSpecification;
     if (name.extension() == ".cfg") return FileContent::kModelFile;
   }
-  return ContentOfText(head);
+  return head.empty() ? FileContent::kEmpty : FileContent::kForeign;
 }
 
 }  // namespace kelpie::trace::io

@@ -1,9 +1,6 @@
-// Recognizes the existing files that an output must not replace.
+// Recognizes the files that Kelpie or an earlier release of it has written, which alone an output may replace.
 //
-//   if (ContentOf("runs/a.jsonl") == FileContent::kTrace) ...
-//
-// The test is conservative: it needs no valid trace or module, since a damaged one is as worth keeping. Any JSON object
-// that this program did not write as a result counts as a trace, because a mapping can read any such log.
+//   if (ContentOf("out/junit.xml") == FileContent::kReport) ...
 #pragma once
 
 #include <cstdint>
@@ -12,15 +9,17 @@
 namespace kelpie::trace::io {
 
 enum class FileContent : std::uint8_t {
-  kOther,  // empty, plain text, or an earlier report, witness, order, checkpoint or graph
-  kTrace,
-  kBinary,  // a .ktrace file, a protobuf stream or UTF-16 text may be among these
+  kEmpty,
+  kReport,  // states a verdict: JUnit, a page, SARIF, Markdown, LCOV or a JSON result
+  kResult,  // a witness, an order, a list of failures, a checkpoint, a baseline or a graph
+  kTrace,   // as Kelpie writes one, or a counterexample of -dumpTrace
   kSpecification,
   kModelFile,
+  kForeign,  // anything else, such as a log or the report of another tool
   kUnreadable,
 };
 
-// Judges by the name and the first MiB. Requires: `path` leads to a regular file.
+// Judges by the name and the first 64 KiB. Requires: `path` leads to a regular file.
 [[nodiscard]] FileContent ContentOf(const std::string& path);
 
 }  // namespace kelpie::trace::io

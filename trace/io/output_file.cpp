@@ -6,11 +6,35 @@
 
 #include <cerrno>
 #include <filesystem>
+#include <map>
+#include <mutex>
 
 #include "trace/file/file_access.h"
 #include "trace/value/printable.h"
 
 namespace kelpie::trace::io {
+
+namespace {
+
+// The modes of the files that RemoveOlder has removed, by path.
+struct RemovedModes {
+  std::mutex mutex;
+  std::map<std::string, mode_t> by_path;
+};
+
+RemovedModes& TheRemovedModes() {
+  static RemovedModes modes;
+  return modes;
+}
+
+std::optional<mode_t> ModeOfRemoved(const std::string& path) {
+  RemovedModes& modes = TheRemovedModes();
+  const std::lock_guard lock(modes.mutex);
+  const auto found = modes.by_path.find(path);
+  return found == modes.by_path.end() ? std::nullopt : std::optional(found->second);
+}
+
+}  // namespace
 
 OutputFile::~OutputFile() { Discard(); }
 
@@ -38,7 +62,22 @@ Status OutputFile::Begin() {
                                                         TemporaryPath::Kind::kFile);
   if (!created.ok()) return file::ErrorAt({.file = path_}, created.TakeError());
   temporary_.emplace(std::move(*created));
-  if (exists) chmod(temporary_->path().c_str(), (old.st_mode & 0777U) | S_IWUSR);  // some file systems have no modes
+  const std::optional<mode_t> mode = exists ? old.st_mode : ModeOfRemoved(destination_.path);
+  if (mode) chmod(temporary_->path().c_str(), (*mode & 0777U) | S_IWUSR);  // some file systems have no modes
+  return {};
+}
+
+Status OutputFile::RemoveOlder() {
+  Result<Destination> found = FindDestination(path_);
+  if (!found.ok()) return found.TakeError();
+  if (found->kind != Destination::Kind::kRegular) return {};
+  const char* const target = found->path.c_str();
+  struct stat old {};
+  if (stat(target, &old) != 0 || access(target, W_OK) != 0 || unlink(target) != 0)
+    return errno == ENOENT ? Status() : Status(CannotWrite(path_, errno));
+  RemovedModes& modes = TheRemovedModes();
+  const std::lock_guard lock(modes.mutex);
+  modes.by_path[found->path] = old.st_mode;
   return {};
 }
 

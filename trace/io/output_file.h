@@ -29,6 +29,10 @@ class OutputFile {
 
   [[nodiscard]] const std::string& path() const { return path_; }
 
+  // Removes the regular file that the path leads to, unless it is write-protected. The next file that this process
+  // writes there gets its permissions.
+  [[nodiscard]] Status RemoveOlder();
+
   // Tests that the file can be created. Opens a pipe, which waits for its reader.
   [[nodiscard]] Status Prepare();
 

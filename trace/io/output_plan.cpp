@@ -29,11 +29,13 @@ bool IsInFolder(const std::string& path, const std::string& folder) {
 
 // What the existing file is, if an output of this kind must not replace it; else null.
 const char* ProtectedContent(const PlannedOutput& output) {
-  const bool is_report = output.kind == PlannedOutput::Kind::kReport;
+  using Kind = PlannedOutput::Kind;
   switch (ContentOf(output.path)) {
-    case FileContent::kOther: return nullptr;
-    case FileContent::kTrace: return is_report ? "a trace" : nullptr;
-    case FileContent::kBinary: return is_report ? "a binary file that may be a trace" : nullptr;
+    case FileContent::kEmpty:
+    case FileContent::kReport:
+    case FileContent::kResult: return nullptr;
+    case FileContent::kTrace: return output.kind == Kind::kReport ? "a trace" : nullptr;
+    case FileContent::kForeign: return output.kind == Kind::kOfTlc ? nullptr : "a file that Kelpie did not write";
     case FileContent::kSpecification: return "a specification";
     case FileContent::kModelFile: return "a model file";
     case FileContent::kUnreadable: return "a file that cannot be read";

@@ -22,9 +22,10 @@ namespace kelpie::trace::io {
 
 struct PlannedOutput {
   enum class Kind : std::uint8_t {
-    kReport,  // replaces no trace, specification or model file
-    kTrace,   // replaces no specification or model file; "-" is standard output
+    kReport,  // replaces only an empty file, or an earlier output of Kelpie that is no trace
+    kTrace,   // also replaces a trace that Kelpie wrote; "-" is standard output
     kFolder,  // is replaced as a whole, so it contains no input and no other output
+    kOfTlc,   // has no form to know it by, so as in TLC it replaces any file but a specification or a model file
   };
   std::string option;  // names the output in messages
   std::string path;
