@@ -36,6 +36,7 @@
 #include "checker/os/stack.h"
 #include "checker/os/worker_pool.h"
 #include "checker/program/formula_parts.h"
+#include "checker/refine/open_obligations.h"
 #include "checker/refine/verdict_builder.h"
 #include "checker/report/entity_report.h"
 #include "checker/report/phrases.h"
@@ -126,8 +127,11 @@ void NoteIndependentIds(TraceResult& checked) {
 }
 
 TraceResults CheckOneTrace(const std::string& trace, const CheckOptions& options) {
-  if (std::optional<TraceResult> by_entity = entities::CheckIfDeclared(trace, options)) return {std::move(*by_entity)};
-  TraceResults results = driver::CheckTrace(trace, options);
+  if (std::optional<TraceResult> by_entity = entities::CheckIfDeclared(trace, options)) {
+    if (by_entity->entities) refine::DoubtOpenObligations(by_entity->result, by_entity->entities->counts.pending);
+    return {std::move(*by_entity)};
+  }
+  TraceResults results = driver::CheckTraceAndObligations(trace, options);
   driver::AddConstantRepairs(trace, options, results);
   std::ranges::for_each(results, NoteIndependentIds);
   return results;

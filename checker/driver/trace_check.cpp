@@ -16,13 +16,16 @@
 #include "checker/driver/pass/pass_basis.h"
 #include "checker/driver/reading/settle.h"
 #include "checker/driver/repeat/exact_writers.h"
-#include "checker/driver/input/search_history.h"
+#include "checker/driver/repeat/repeated_check.h"
+#include "checker/driver/settings.h"
 #include "checker/eval/work_limit.h"
+#include "checker/refine/open_obligations.h"
 #include "checker/refine/time_limit.h"
 #include "checker/refine/verdict_builder.h"
 #include "checker/report/divergences.h"
 #include "checker/symbolic/solver.h"
 #include "trace/file/run.h"
+#include "trace/value/accepted_doubts.h"
 #include "trace/value/doubt_kind.h"
 
 namespace kelpie::driver {
@@ -132,7 +135,36 @@ void AddRepairs(const CheckOptions& options, Attempt& attempt) {
   }
 }
 
-std::vector<CheckCase> CheckInput(const std::string& path, const CheckOptions& options, Following* following) {
+// Another order, or hidden steps, may meet the obligations that are open in the behavior that was found. Only a search
+// that knows of the end looks for those.
+void CloseObligations(const std::string& path, const CheckOptions& options, Attempt& attempt) {
+  if (options.at > 0 || options.follow || options.checkpoint.is_wanted() || AllowsSideEffects(options) ||
+      trace::IsAccepted(options.accepted_doubts, trace::DoubtCode(trace::DoubtKind::kOpenObligation)))
+    return;
+  std::vector<CheckCase> ended;
+  for (std::size_t i = 0; i < attempt.sides.size(); ++i) {
+    CheckCase& c = attempt.cases[i];
+    const bool has_others = c.result.orders || (c.basis && c.basis->order != report::Basis::Order::kOne) ||
+                            !attempt.sides[i].search.budget.hidden.actions.empty();
+    if (!has_others || !refine::HasOpenObligation(c.result) || !attempt.input->is_complete_file()) continue;
+    if (ended.empty()) {
+      CheckOptions with_end = ForVerdictOnly(options);
+      with_end.keeps_going = options.keeps_going;
+      with_end.budget.assumes_end = true;
+      ended = CheckTrace(path, with_end);
+    }
+    const auto is_met = [](const auto& one) { return one.status == liveness::LivenessStatus::kSatisfied; };
+    if (i >= ended.size() || !Conforms(ended[i].result) || !std::ranges::all_of(ended[i].result.liveness, is_met))
+      continue;
+    for (liveness::PropertyProgress& property : c.result.liveness) property.owed.clear();
+    for (const trace::Doubt& doubt : ended[i].result.doubts) {
+      if (doubt.is(trace::DoubtKind::kHiddenAtEnd)) c.result.AddDoubt(doubt);
+    }
+  }
+}
+
+std::vector<CheckCase> CheckInput(const std::string& path, const CheckOptions& options, Following* following,
+                                  bool weighs_obligations = false) {
   const auto begin = std::chrono::steady_clock::now();
   const Engine engine = WholeLogEngine();
   Attempt attempt = Settle(engine, path, options, following);
@@ -140,6 +172,7 @@ std::vector<CheckCase> CheckInput(const std::string& path, const CheckOptions& o
     NoteSlowFormula(attempt.sides[i], attempt.cases[i].seconds, attempt.cases[i]);
   AddExactWriters(engine, attempt);
   AddDivergences(attempt);
+  if (weighs_obligations) CloseObligations(path, options, attempt);
   AddRepairs(options, attempt);
   for (std::size_t i = 0; options.page.is_wanted && i < attempt.sides.size(); ++i) {
     CheckCase& c = attempt.cases[i];
@@ -169,6 +202,13 @@ std::vector<CheckCase> CheckTrace(const std::string& path, const CheckOptions& o
   if (!options.follow) return CheckInput(path, options, nullptr);
   Following following;
   return FollowTrace(path, options, following);
+}
+
+std::vector<CheckCase> CheckTraceAndObligations(const std::string& path, const CheckOptions& options) {
+  std::optional<Following> following;
+  std::vector<CheckCase> cases = CheckInput(path, options, options.follow ? &following.emplace() : nullptr, true);
+  for (std::size_t i = 0; options.at == 0 && i < cases.size(); ++i) refine::DoubtOpenObligations(cases[i].result, 0);
+  return cases;
 }
 
 std::vector<CheckCase> FollowTrace(const std::string& path, const CheckOptions& options, Following& following) {

@@ -344,7 +344,8 @@ Owed Progress::After(const Owed& owed, const State& before, const State& after, 
 
 std::vector<PropertyProgress> Progress::Tell(const Owed& owed, const State& last, bool is_closed) {
   std::vector<PropertyProgress> told;
-  Position at_end{last, is_closed ? &last : nullptr, {}};
+  Position stays{last, &last, {}};
+  Position goes_on{last, nullptr, {}};
   for (std::size_t i = 0; i < properties_.size(); ++i) {
     PropertyProgress& one = told.emplace_back();
     one.name = properties_[i].name;
@@ -357,20 +358,20 @@ std::vector<PropertyProgress> Progress::Tell(const Owed& owed, const State& last
     const Conjuncts before = ListConjuncts(owed->of_property[i]);
     one.at = owed->of_property[i].violated_at.value_or(0);
     try {
-      const Conjuncts left = Forward(before, at_end);
+      const Conjuncts left = Forward(before, is_closed ? stays : goes_on);
       const auto holds = [&](const auto& set) {
-        return std::all_of(set.begin(), set.end(), [&](FormulaId id) { return HoldsForEver(id, at_end); });
+        return std::all_of(set.begin(), set.end(), [&](FormulaId id) { return HoldsForEver(id, stays); });
       };
-      const auto is_met = [&](const Obligations& conjunct) { return std::ranges::any_of(conjunct, holds); };
-      const bool is_satisfied = left.empty() || (is_closed && std::ranges::all_of(left, is_met));
-      one.status = is_satisfied                    ? LivenessStatus::kSatisfied
-                   : is_closed || IsHopeless(left) ? LivenessStatus::kViolated
-                                                   : LivenessStatus::kPending;
+      std::set<FormulaId> open;  // of the conjuncts that would be violated if the behavior ended here
+      for (const Obligations& conjunct : left) {
+        if (!conjunct.empty() && std::ranges::none_of(conjunct, holds))
+          open.insert(conjunct.front().begin(), conjunct.front().end());
+      }
+      one.status = IsHopeless(left) || (is_closed && !open.empty()) ? LivenessStatus::kViolated
+                   : left.empty() || is_closed                      ? LivenessStatus::kSatisfied
+                                                                    : LivenessStatus::kPending;
       if (!IsHopeless(before) && IsHopeless(left)) one.at = owed->event;
-      if (is_satisfied || IsHopeless(left)) continue;
-      std::set<FormulaId> fewest;
-      for (const Obligations& conjunct : left) fewest.insert(conjunct.front().begin(), conjunct.front().end());
-      for (const FormulaId id : fewest) {
+      for (const FormulaId id : open) {
         if (table_[id].op != FormulaOp::kUntil) continue;
         const auto known = properties_[i].obligations.find(id);
         const PropertyState::Since* const since = owed->of_property[i].since.Find(id);
@@ -378,6 +379,8 @@ std::vector<PropertyProgress> Progress::Tell(const Owed& owed, const State& last
         if (known != properties_[i].obligations.end()) left_open = known->second;
         left_open.since = since != nullptr ? since->event : owed->event;
       }
+      // The very next step may be what is owed.
+      if (!is_closed && !open.empty() && one.owed.empty()) one.owed.emplace_back().since = owed->event;
     } catch (const Failure& failure) {
       one.status = LivenessStatus::kUndecided;
       one.reason = failure.error.message;

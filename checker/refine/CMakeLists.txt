@@ -1,7 +1,8 @@
 kelpie_room(checker/refine
   SOURCES
     branch_search.cpp repeat_options.cpp checker.cpp event_stepper.cpp frontier.cpp frontier_search.cpp hidden_steps.cpp inversion.cpp
-    event_number.cpp liveness_monitor.cpp run_end.cpp property_checker.cpp rejected_input.cpp replay.cpp start.cpp stepper.cpp
+    event_number.cpp liveness_monitor.cpp open_obligations.cpp run_end.cpp
+    property_checker.cpp rejected_input.cpp replay.cpp start.cpp stepper.cpp
     verdict.cpp furthest_line.cpp
     verdict_builder.cpp way.cpp
     abstract/abstract_refuter.cpp abstract/abstract_stepper.cpp abstract/abstract_value.cpp abstract/term_interpreter.cpp

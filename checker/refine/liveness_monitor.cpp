@@ -18,15 +18,16 @@ void LivenessMonitor::NoteLast(const trace::Event& event, const EventReference& 
 
 namespace {
 
-// How far a behavior is from what was promised: violated, not decided, pending, satisfied, property by property.
-// Of two behaviors that are equal in this, the one that violates later shows where the trace has failed.
+// How far a behavior is from what was promised: violated, not decided, open, pending, satisfied, property by
+// property. Of two behaviors that are equal in this, the one that violates later shows where the trace has failed.
 std::pair<std::vector<int>, std::uint64_t> Debts(const std::vector<PropertyProgress>& told) {
   std::vector<int> debts;
   std::uint64_t earliness = 0;
   for (const PropertyProgress& one : told) {
     if (one.status == LivenessStatus::kViolated && one.at > 0) earliness = std::max(earliness, UINT64_MAX - one.at);
-    debts.push_back(one.status == LivenessStatus::kViolated    ? 3
-                    : one.status == LivenessStatus::kUndecided ? 2
+    debts.push_back(one.status == LivenessStatus::kViolated    ? 4
+                    : one.status == LivenessStatus::kUndecided ? 3
+                    : !one.owed.empty()                        ? 2
                     : one.status == LivenessStatus::kPending   ? 1
                                                                : 0);
   }

@@ -14,15 +14,17 @@ namespace kelpie::driver {
 
 namespace {
 
-// Whether --strict or a condition on coverage fails this pass for a reason that another behavior may lack.
+// Whether a doubt, --strict or a condition on coverage fails this pass for a reason that another behavior may lack.
 bool MayPassWithOtherBehavior(const CheckOptions& options, const refine::FirstTurn& turn,
                               const refine::CheckResult& result) {
   const bool is_coverage_shared = options.is_coverage_joint || options.has_base_coverage;
-  if (!options.is_strict && !is_coverage_shared) return false;
   trace::Doubts doubts = result.doubts;
   trace::AcceptDoubts(options.accepted_doubts, doubts);
-  const auto is_of_behavior = [](const trace::Doubt& one) { return one.is(trace::DoubtKind::kUndecidedProperty); };
+  const auto is_of_behavior = [](const trace::Doubt& one) {
+    return one.is(trace::DoubtKind::kUndecidedProperty) && !one.is_accepted;
+  };
   const bool has_undecided = std::erase_if(doubts, is_of_behavior) > 0;
+  if (!options.is_strict && !is_coverage_shared) return has_undecided;
   if (!is_coverage_shared && trace::PreventsPass(doubts, true)) return false;
   // The hidden actions of a mapping need not be taken.
   const bool may_take_others = turn.has_chosen_actions || !options.budget.hidden.actions.empty();
