@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "checker/program/action_names.h"
+#include "checker/program/assumed_spec.h"
 #include "checker/program/spec_for_model.h"
 
 namespace kelpie::program {
@@ -116,6 +117,8 @@ void SortProperty(Program& program, DefinitionId property, ExprId id, tla::Diagn
     for (const ExprId operand : e.operands) SortProperty(program, property, operand, diagnostics);
   } else if (e.kind == ExprKind::kApply && e.operands.empty() && e.level == Level::kTemporal) {
     SortProperty(program, property, program.Body(e.definition), diagnostics);
+  } else if (AssumesSpecification(program, e, false)) {
+    SortProperty(program, property, e.operands[1], diagnostics);
   } else if (IsBoxedAction(program, e)) {
     const Expr& square = program.expr(e.operands[0]);
     program.action_properties.push_back({name, square.operands[0], square.operands[1]});

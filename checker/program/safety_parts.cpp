@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "checker/program/assumed_spec.h"
 #include "checker/program/formula_parts.h"
 #include "tla/resolve/expr_parts.h"
 
@@ -20,7 +21,11 @@ class SafetyExtractor {
       : program_(program), spec_(std::make_shared<resolve::ResolvedSpec>(*program.spec)) {}
 
   void Run() {
-    for (const LivenessProperty& property : std::exchange(program_.liveness, {})) Split(property, false);
+    for (LivenessProperty& property : std::exchange(program_.liveness, {})) {
+      const Expr& formula = spec_->expr(property.expr);
+      if (AssumesSpecification(program_, formula, true)) property.expr = formula.operands[1];
+      Split(property, false);
+    }
     for (const ExprId conjunct : std::exchange(program_.fairness, {})) {
       if (IsFairness(program_, conjunct)) {
         program_.fairness.push_back(conjunct);

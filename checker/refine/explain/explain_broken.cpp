@@ -58,19 +58,26 @@ void ExplainBroken(Stepper& stepper, const State& before, const State& after, Ex
   eval::Status ignored;
   const bool is_invariant = explanation.check == Check::kInvariant;
   resolve::ExprId formula;
+  // The conjuncts of one property have the same name.
+  eval::Evaluator& evaluator = stepper.evaluator();
   if (const eval::WorkLimit as_in_the_check(eval::WorkLimit::kNone); is_invariant) {
     explanation.name = stepper.properties().BrokenInvariant(after, ignored).value_or("");
-    const auto named = std::ranges::find(program.invariants, explanation.name, &program::Invariant::name);
-    if (named != program.invariants.end()) formula = named->expr;
+    for (const program::Invariant& one : program.invariants) {
+      if (one.name == explanation.name && (!formula.is_valid() || evaluator.Holds(formula, &after).value_or(false)))
+        formula = one.expr;
+    }
   } else {
     explanation.name = stepper.properties().BrokenProperty(before, after, ignored).value_or("");
-    const auto named = std::ranges::find(program.action_properties, explanation.name, &program::ActionProperty::name);
-    if (named != program.action_properties.end()) formula = named->action;
+    for (const program::ActionProperty& one : program.action_properties) {
+      if (one.name != explanation.name) continue;
+      formula = one.action;
+      if (evaluator.FirstBroken({&one, 1}, before, after).value_or(0)) break;
+    }
   }
   if (const auto named = program.spec->FindDefinition(explanation.name))
     explanation.span = program.spec->definition(*named).name_span;
   if (formula.is_valid())
-    ExplainFormula(stepper.evaluator(), stepper.constants(), formula, is_invariant ? after : before, after, explanation);
+    ExplainFormula(evaluator, stepper.constants(), formula, is_invariant ? after : before, after, explanation);
 }
 
 void ExplainFormula(eval::Evaluator& evaluator, const eval::ConstantValues& constants, resolve::ExprId formula,
