@@ -2,12 +2,12 @@
 
 #include <algorithm>
 #include <filesystem>
+#include <iterator>
 
 #include "checker/load/pattern_check.h"
 #include "checker/load/second_model.h"
 #include "checker/load/shared_specs.h"
 #include "checker/observe/mapping/line_variables.h"
-#include "checker/observe/mapping/mapped_entities.h"
 #include "checker/observe/mapping/word_rewriting.h"
 #include "checker/program/expr_editor.h"
 #include "checker/slice/clock.h"
@@ -66,15 +66,35 @@ std::vector<std::pair<std::string, std::string>> SpecsExtendedBy(const std::stri
   return extended;
 }
 
-// The nearest mapping that has a model file: this one, or one from which it inherits its rules.
-std::string MappingWithModel(const resolve::ResolvedSpec& module, tla::SourceMap* sources = nullptr) {
+// The file of this mapping and of those from which it inherits its rules, the nearest first.
+std::vector<std::string> MappingsOf(const resolve::ResolvedSpec& module) {
+  std::vector<std::string> files;
   for (const std::string& name : module.ImportClosure(module.name)) {
     if (std::ranges::count(module.ImportClosure(name), ModuleOfRules(module)) == 0) continue;
-    for (const std::string& file : module.module_files) {
-      if (fs::path(file).stem() == name && !DefaultConfig(file, true, sources).empty()) return file;
-    }
+    std::ranges::copy_if(module.module_files, std::back_inserter(files),
+                         [&](const std::string& file) { return fs::path(file).stem() == name; });
+  }
+  return files;
+}
+
+// The nearest of those that has a model file.
+std::string MappingWithModel(const resolve::ResolvedSpec& module) {
+  for (const std::string& file : MappingsOf(module)) {
+    if (!DefaultConfig(file, true).empty()) return file;
   }
   return module.file;
+}
+
+// The first is the model file of a check without --config, and inherits from the others.
+std::vector<std::string> ModelFilesBeside(const std::vector<std::string>& modules, tla::SourceMap& sources) {
+  std::vector<std::string> files;
+  for (const std::string& module : modules) {
+    for (const bool for_trace : {true, false}) {
+      std::string file = DefaultConfig(module, for_trace, &sources);
+      if (!file.empty() && std::ranges::count(files, file) == 0) files.push_back(std::move(file));
+    }
+  }
+  return files;
 }
 
 // A declaration counts as the mapping's own if it comes from any extended module that is no part of the specification.
@@ -96,10 +116,9 @@ std::shared_ptr<const resolve::ResolvedSpec> WithInheritedDeclarations(
   return copy ? copy : std::move(module);
 }
 
-// The user has chosen `used`, as F.trace.cfg or by --config, so what only `file` checks is merely listed.
-std::optional<OtherModel> ChecksLeftOut(const std::string& file, const std::string& used) {
-  if (file.empty() || file == used) return std::nullopt;
-  return OtherModel{.file = fs::path(file).filename().string(), .left_out = SecondModel(file, used).ExtraChecks()};
+// The user has chosen `used` by --config, so what only `file` checks is merely listed.
+OtherModel ChecksLeftOut(const std::string& file, const std::string& used) {
+  return {.file = fs::path(file).filename().string(), .left_out = InheritedChecks({used, file}).names()};
 }
 
 // `program` with the variables that only the mapping declares, but for `event`.
@@ -216,60 +235,55 @@ LoadedSpec MappingFiles::LoadProgram(const std::string& spec_file, const std::st
                                      const resolve::ModelOptions& options, tla::SourceMap& sources,
                                      tla::Diagnostics& diagnostics, const std::vector<std::string>& library) const {
   const auto mapping = std::ranges::find(modules_, fs::path(spec_file).stem().string(), &Module::spec_name);
-  const bool has_mapping = mapping != modules_.end();
-  const std::string model_owner = has_mapping ? MappingWithModel(*mapping->module, config.empty() ? &sources : nullptr) : "";
-  const std::string spec_config = config.empty() ? DefaultConfig(spec_file, true, &sources) : "";
-  std::string own_config = config.empty() && has_mapping ? DefaultConfig(model_owner, true, &sources) : "";
-  const bool is_own_used = !own_config.empty() && (spec_config.empty() || mapping->module->FindDefinition("LogFields") ||
-                                                   observe::DeclaresEntities(*mapping->module));
+  const resolve::ResolvedSpec* const module = mapping != modules_.end() ? mapping->module.get() : nullptr;
+  std::vector<std::string> owners = module != nullptr ? MappingsOf(*module) : std::vector<std::string>();
+  owners.push_back(spec_file);
+  const std::vector<std::string> files = config.empty() ? ModelFilesBeside(owners, sources) : std::vector{config};
+  const std::string used = files.empty() ? "" : files.front();
+  const std::string model_owner = module != nullptr ? MappingWithModel(*module) : "";
+  const std::string parent = module != nullptr ? ParentConfig(used, model_owner, spec_file, &sources) : "";
   resolve::ModelOptions overlaid = options;
-  const std::string& used = is_own_used ? own_config : config;
-  const std::string parent = has_mapping ? ParentConfig(used, model_owner, spec_file, &sources) : "";
-  if (!parent.empty()) {
-    for (std::string& constant : InheritedConstants(parent, used, *mapping->module, options))
-      overlaid.given.push_back(std::move(constant));
-  }
+  if (!parent.empty())
+    std::ranges::move(InheritedConstants(parent, used, *module, options), std::back_inserter(overlaid.given));
   const tla::Diagnostics before = diagnostics;
-  LoadedSpec loaded =
-      load::LoadProgram(spec_file, used, true, overlaid, sources, diagnostics, library);
-  std::optional<SecondModel> second;
-  if (!own_config.empty() && !spec_config.empty()) {
-    second.emplace(is_own_used ? spec_config : own_config, loaded.config_file);
-  } else if (!spec_config.empty()) {
-    loaded.other_model = ChecksLeftOut(DefaultConfig(spec_file, false), spec_config);
-  } else {
-    loaded.other_model = ChecksLeftOut(parent, used);
-  }
-  if (!has_mapping) return loaded;
-  loaded.mapping_config = std::move(own_config);
-  const resolve::ResolvedSpec& module = *mapping->module;
-  const std::vector<std::string> extra = second ? second->ExtraChecks() : std::vector<std::string>();
+  LoadedSpec loaded = load::LoadProgram(spec_file, used, true, overlaid, sources, diagnostics, library);
+  std::optional<InheritedChecks> inherited;
+  if (files.size() > 1) inherited.emplace(files);
   program::LogWords words;
-  if (loaded.program) words = observe::FindLogWords(*loaded.program->spec, *loaded.program->model, &module);
-  if (!loaded.config_file.empty() && (!loaded.program || !extra.empty())) {
+  if (module != nullptr && loaded.program)
+    words = observe::FindLogWords(*loaded.program->spec, *loaded.program->model, module);
+  if (loaded.program ? inherited && inherited->is_needed() : module != nullptr && !used.empty()) {
     tla::Diagnostics again = before;
     const auto spec = LoadSharedSpec(spec_file, {.library_paths = library}, sources, again);
     if (!spec) return loaded;
     // A model file may name definitions of the mapping.
-    const auto is_of_mapping = [&](const auto& name) { return module.FindDefinition(name) && !spec->FindDefinition(name); };
-    const bool needs_module = !loaded.program || std::ranges::any_of(extra, is_of_mapping);
-    const resolve::ResolvedSpec& names = needs_module ? module : *spec;
-    auto model = WithBehaviorOf(parent, resolve::LoadModel(loaded.config_file, names, overlaid, sources, again), names);
-    if (model && second) model = second->AddChecks(*model, names);
-    if (model) words = observe::FindLogWords(*spec, *model, &module);
-    const auto checked = needs_module ? WithDefinitionsOf(*observe::WithLogWords(module, *spec, words), *spec) : spec;
+    const auto is_of_mapping = [&](const std::string& name) {
+      return module->FindDefinition(name) && !spec->FindDefinition(name);
+    };
+    const bool needs_module =
+        module != nullptr && (!loaded.program || std::ranges::any_of(inherited->names(), is_of_mapping));
+    const resolve::ResolvedSpec& names = needs_module ? *module : *spec;
+    auto model = WithBehaviorOf(parent, resolve::LoadModel(used, names, overlaid, sources, again), names);
+    if (model && inherited) model = inherited->AddTo(*model, names, sources, again);
+    if (model && module != nullptr) words = observe::FindLogWords(*spec, *model, module);
+    const auto checked = needs_module ? WithDefinitionsOf(*observe::WithLogWords(*module, *spec, words), *spec) : spec;
     loaded.program = model ? MakeProgram(checked, model, true, again) : nullptr;
     diagnostics = std::move(again);
   }
-  // The mapping's own file is there to differ from the specification's.
-  if (second && loaded.program && !is_own_used) second->CompareSettings(*loaded.program->model, overlaid);
-  if (second && loaded.program && is_own_used) second->ListReplacements(*loaded.program->model, module);
-  if (second) loaded.other_model = second->report();
+  if (inherited && loaded.program && !parent.empty())
+    inherited->ListReplacements(parent, *loaded.program->model, *module);
+  if (inherited) {
+    loaded.other_model = inherited->report();
+  } else if (!parent.empty()) {
+    loaded.other_model = ChecksLeftOut(parent, used);
+  }
+  if (module == nullptr) return loaded;
+  if (config.empty()) loaded.mapping_config = DefaultConfig(model_owner, true);
   if (loaded.program && slice::IsSliced(*loaded.program)) loaded.program = Projected(loaded.program, diagnostics);
   if (!loaded.program) return loaded;
   auto program = std::make_shared<program::Program>(*loaded.program);
   program->log_words = std::make_shared<const program::LogWords>(std::move(words));
-  loaded.program = Carrying(std::move(program), module);
+  loaded.program = Carrying(std::move(program), *module);
   return loaded;
 }
 

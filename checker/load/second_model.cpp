@@ -2,9 +2,9 @@
 
 #include <algorithm>
 #include <filesystem>
-#include <map>
 #include <optional>
 #include <set>
+#include <span>
 #include <utility>
 
 #include "tla/resolve/modules.h"
@@ -18,9 +18,8 @@ using syntax::ModelFile;
 using syntax::ModelName;
 using syntax::ModelValue;
 
-std::optional<ModelFile> ReadModelFile(const std::string& path) {
-  tla::SourceMap sources;
-  tla::Diagnostics diagnostics;
+std::optional<ModelFile> ReadModelFile(const std::string& path, tla::SourceMap& sources,
+                                       tla::Diagnostics& diagnostics) {
   std::optional<std::string> text =
       resolve::ReadFile(path, resolve::ModelOptions().file_size_bytes_max, {}, diagnostics);
   if (!text) return std::nullopt;
@@ -28,35 +27,43 @@ std::optional<ModelFile> ReadModelFile(const std::string& path) {
   return diagnostics.has_errors() ? std::nullopt : std::optional(std::move(file));
 }
 
-// Equal values have equal texts, in whatever order a set is written.
-std::string ComparableText(const ModelValue& value) {
-  std::set<std::string> elements;
-  for (const ModelValue& element : value.elements) elements.insert(ComparableText(element));
-  std::string text = std::to_string(static_cast<int>(value.kind)) + ":" + std::to_string(value.integer) + ":" +
-                     std::to_string(value.text.size()) + ":" + value.text + "{";
-  for (const std::string& element : elements) text += element;
-  return text + "}";
+std::optional<ModelFile> ReadModelFile(const std::string& path) {
+  tla::SourceMap sources;
+  tla::Diagnostics diagnostics;
+  return ReadModelFile(path, sources, diagnostics);
 }
 
-// By the name of a constant or definition: what the file says of it.
-std::map<std::string, std::set<std::string>> AssignmentsOf(const ModelFile& file) {
-  std::map<std::string, std::set<std::string>> all;
-  for (const syntax::ModelAssignment& one : file.assignments) {
-    std::string text = one.module ? one.module->text : "";
-    for (const ModelValue& argument : one.arguments) text += ComparableText(argument);
-    text += one.value ? "=" + ComparableText(*one.value) : "<-" + one.replacement.value_or(one.name).text;
-    all[one.name.text].insert(std::move(text));
-  }
-  return all;
+// The constants and definitions that the file gives a value or a replacement.
+std::set<std::string> AssignedNames(const ModelFile& file) {
+  std::set<std::string> names;
+  for (const syntax::ModelAssignment& one : file.assignments) names.insert(one.name.text);
+  return names;
 }
 
-// Empty: the file names none.
-std::string BehaviorOf(const ModelFile& file) {
-  std::string text;
-  for (const auto* names : {&file.specification, &file.init, &file.next}) {
-    for (const ModelName& name : *names) text += (text.empty() ? "" : " and ") + name.text;
-  }
-  return text;
+// Adds the formulas that the file lists and the model lacks. `first`: the file of the model.
+bool AddListedChecks(const std::string& path, const std::string& first, const resolve::ResolvedSpec& spec,
+                     resolve::Model& model, tla::SourceMap& sources, tla::Diagnostics& diagnostics) {
+  const ModelFile file = ReadModelFile(path, sources, diagnostics).value_or(ModelFile());
+  const std::string hint = first + " inherits the formulas of this file; to check without them, give --config " + first;
+  const auto add = [&](const std::vector<ModelName>& names, resolve::Level level_max, const char* expected,
+                       std::vector<resolve::DefinitionId>& checks) {
+    for (const ModelName& name : names) {
+      const std::optional<resolve::DefinitionId> id = spec.FindDefinition(name.text);
+      if (!id) {
+        diagnostics.Add(tla::DiagnosticKind::kModelUnknownName, name.span,
+                        {.found = name.text, .expected = "its definitions here", .hint = hint});
+      } else if (!spec.definition(*id).parameters.empty() || spec.definition(*id).level > level_max) {
+        diagnostics.Add(tla::DiagnosticKind::kLevel, name.span,
+                        {.found = "`" + name.text + "` cannot be checked here", .expected = expected, .hint = hint});
+      } else if (std::ranges::count(checks, *id) == 0) {
+        checks.push_back(*id);
+      }
+    }
+  };
+  add(file.invariants, resolve::Level::kState, "an invariant is a state predicate without parameters",
+      model.invariants);
+  add(file.properties, resolve::Level::kTemporal, "a property has no parameters", model.properties);
+  return !diagnostics.has_errors();
 }
 
 std::string WrittenText(const ModelValue& value) {
@@ -101,7 +108,7 @@ std::vector<std::string> InheritedConstants(const std::string& file, const std::
                                             const resolve::ResolvedSpec& spec, const resolve::ModelOptions& options) {
   std::set<std::string> assigned = options.constants_supplied;
   for (const std::string& given : options.given) assigned.insert(given.substr(0, given.find_first_of("=< ")));
-  for (const auto& [name, texts] : AssignmentsOf(ReadModelFile(own).value_or(ModelFile()))) assigned.insert(name);
+  assigned.merge(AssignedNames(ReadModelFile(own).value_or(ModelFile())));
   std::vector<std::string> inherited;
   const ModelFile original = ReadModelFile(file).value_or(ModelFile());
   for (const syntax::ModelAssignment& one : original.assignments) {
@@ -111,73 +118,50 @@ std::vector<std::string> InheritedConstants(const std::string& file, const std::
   return inherited;
 }
 
-SecondModel::SecondModel(const std::string& file, const std::string& first)
-    : first_(ReadModelFile(first).value_or(ModelFile())), first_name_(first), report_{file} {
-  if (std::optional<ModelFile> own = ReadModelFile(file)) {
-    own_ = std::move(*own);
-  } else {
-    report_.unused.emplace_back("it is no valid model file");
-  }
-}
-
-std::vector<std::string> SecondModel::ExtraChecks() const {
-  std::vector<std::string> extra;
-  for (const auto checks : {&ModelFile::invariants, &ModelFile::properties}) {
-    for (const ModelName& name : own_.*checks) {
-      if (std::ranges::count(first_.*checks, name.text, &ModelName::text) == 0) extra.push_back(name.text);
+InheritedChecks::InheritedChecks(std::vector<std::string> files)
+    : files_(std::move(files)), first_(ReadModelFile(files_.front()).value_or(ModelFile())) {
+  std::vector<std::string> givers;
+  for (const std::string& path : std::span(files_).subspan(1)) {
+    const std::optional<ModelFile> file = ReadModelFile(path);
+    has_invalid_file_ = has_invalid_file_ || !file;
+    if (!file) continue;
+    const std::size_t known_count = names_.size();
+    for (const auto checks : {&ModelFile::invariants, &ModelFile::properties}) {
+      for (const ModelName& name : (*file).*checks) {
+        if (std::ranges::count(first_.*checks, name.text, &ModelName::text) + std::ranges::count(names_, name.text) ==
+            0)
+          names_.push_back(name.text);
+      }
     }
+    if (names_.size() > known_count) givers.push_back(path);
   }
-  return extra;
+  report_ = {.file = trace::Joined(givers, " or "), .added = names_};
 }
 
-void SecondModel::ListReplacements(const resolve::Model& model, const resolve::ResolvedSpec& spec) {
-  if (!BehaviorOf(first_).empty()) return;
-  const auto first = AssignmentsOf(first_);
-  for (const auto& [name, texts] : AssignmentsOf(own_)) {
-    if (!first.contains(name) && !model.given.contains(name) && !spec.FindConstant(name))
+void InheritedChecks::ListReplacements(const std::string& parent, const resolve::Model& model,
+                                       const resolve::ResolvedSpec& spec) {
+  if (!first_.specification.empty() || !first_.init.empty() || !first_.next.empty()) return;
+  if (report_.file.empty()) report_.file = parent;
+  const std::set<std::string> own = AssignedNames(first_);
+  for (const std::string& name : AssignedNames(ReadModelFile(parent).value_or(ModelFile()))) {
+    if (!own.contains(name) && !model.given.contains(name) && !spec.FindConstant(name))
       report_.left_out.push_back("the replacement of " + name);
   }
 }
 
-std::shared_ptr<const resolve::Model> SecondModel::AddChecks(const resolve::Model& model,
-                                                             const resolve::ResolvedSpec& spec) {
-  auto both = std::make_shared<resolve::Model>(model);
-  const auto add = [&](const std::vector<ModelName>& names, const char* keyword, resolve::Level level_max,
-                       std::vector<resolve::DefinitionId>& checks) {
-    for (const ModelName& name : names) {
-      const std::optional<resolve::DefinitionId> id = spec.FindDefinition(name.text);
-      if (id && std::ranges::find(checks, *id) != checks.end()) continue;
-      if (id && spec.definition(*id).parameters.empty() && spec.definition(*id).level <= level_max) {
-        checks.push_back(*id);
-        report_.added.push_back(name.text);
-      } else {
-        report_.unused.push_back(std::string("its ") + keyword + " " + name.text +
-                                 (id ? " cannot be checked as one" : " is not defined"));
-      }
-    }
-  };
-  add(own_.invariants, "INVARIANT", resolve::Level::kState, both->invariants);
-  add(own_.properties, "PROPERTY", resolve::Level::kTemporal, both->properties);
-  return both;
-}
-
-void SecondModel::CompareSettings(const resolve::Model& model, const resolve::ModelOptions& options) {
-  const std::string behavior = BehaviorOf(own_);
-  if (!behavior.empty() && behavior != BehaviorOf(first_))
-    report_.unused.push_back("its behavior is " + behavior + ", and that of " + first_name_ + " was checked");
-  auto own = AssignmentsOf(own_);
-  auto first = AssignmentsOf(first_);
-  // A whole model also differs by a definition that only the first one replaces.
-  for (const auto& [name, texts] : first) {
-    if (!behavior.empty()) own.try_emplace(name);
+std::shared_ptr<const resolve::Model> InheritedChecks::AddTo(const resolve::Model& model,
+                                                             const resolve::ResolvedSpec& spec, tla::SourceMap& sources,
+                                                             tla::Diagnostics& diagnostics) {
+  auto all = std::make_shared<resolve::Model>(model);
+  for (const std::string& path : std::span(files_).subspan(1)) {
+    tla::SourceMap own_sources;
+    tla::Diagnostics own_diagnostics;
+    if (AddListedChecks(path, files_.front(), spec, *all, own_sources, own_diagnostics)) continue;
+    // The file joins the sources of the check only for its errors.
+    (void)AddListedChecks(path, files_.front(), spec, *all, sources, diagnostics);
+    return nullptr;
   }
-  std::string differing;
-  for (const auto& [name, texts] : own) {
-    if (texts == first[name] || options.constants_supplied.contains(name) || model.given.contains(name)) continue;
-    differing += (differing.empty() ? "" : ", ") + name;
-  }
-  if (!differing.empty())
-    report_.unused.push_back("it differs in " + differing + " from " + first_name_ + ", which counted");
+  return all;
 }
 
 }  // namespace kelpie::load

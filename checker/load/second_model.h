@@ -1,11 +1,10 @@
-// The model file that a check does not start from, where two could count and the user has chosen none.
+// What a model file inherits from the others that lie beside a specification and its mappings.
 //
-//   SecondModel second("Pool.cfg", "PoolMap.cfg");
-//   model = second.AddChecks(*model, spec);
-//   loaded.other_model = second.report();
+//   InheritedChecks inherited({"PoolMap.cfg", "Pool.trace.cfg", "Pool.cfg"});
+//   model = inherited.AddTo(*model, spec, sources, diagnostics);
+//   loaded.other_model = inherited.report();
 //
-// Of the model files beside a specification and beside its mapping, the invariants and properties of both count. So a
-// copy cannot hide what its original has gained since.
+// The invariants and properties of all count. So a copy cannot hide what its original has gained since.
 #pragma once
 
 #include <memory>
@@ -36,27 +35,29 @@ namespace kelpie::load {
                                                           const resolve::ResolvedSpec& spec,
                                                           const resolve::ModelOptions& options);
 
-class SecondModel {
+class InheritedChecks {
  public:
-  // Reads both files. `first`: the one that gives the behavior and the constants.
-  SecondModel(const std::string& file, const std::string& first);
+  // Reads the files. The first gives the behavior and the constants. Requires: there are at least two.
+  explicit InheritedChecks(std::vector<std::string> files);
 
-  // The names of its invariants and properties that the first file lacks.
-  [[nodiscard]] std::vector<std::string> ExtraChecks() const;
-  // Lists each definition that it replaces, and that a first file without a behavior of its own leaves as it is.
-  void ListReplacements(const resolve::Model& model, const resolve::ResolvedSpec& spec);
-  // `model`: the first file, bound to `spec`.
-  [[nodiscard]] std::shared_ptr<const resolve::Model> AddChecks(const resolve::Model& model,
-                                                                const resolve::ResolvedSpec& spec);
-  // Notes where its behavior or constants differ, except for the constants that a header or --constant gives.
-  void CompareSettings(const resolve::Model& model, const resolve::ModelOptions& options);
+  // The invariants and properties that the first file lacks.
+  [[nodiscard]] const std::vector<std::string>& names() const { return names_; }
+  // Whether AddTo has anything to add or to refuse.
+  [[nodiscard]] bool is_needed() const { return !names_.empty() || has_invalid_file_; }
+  // Lists each definition that the file `parent` replaces, and that a first file without a behavior leaves as it is.
+  void ListReplacements(const std::string& parent, const resolve::Model& model, const resolve::ResolvedSpec& spec);
+  // `model`: the first file, bound to `spec`. Null, with an error in `diagnostics`, if another file cannot be used.
+  [[nodiscard]] std::shared_ptr<const resolve::Model> AddTo(const resolve::Model& model,
+                                                            const resolve::ResolvedSpec& spec, tla::SourceMap& sources,
+                                                            tla::Diagnostics& diagnostics);
 
   [[nodiscard]] const OtherModel& report() const { return report_; }
 
  private:
-  syntax::ModelFile own_;
+  std::vector<std::string> files_;
   syntax::ModelFile first_;
-  std::string first_name_;
+  std::vector<std::string> names_;
+  bool has_invalid_file_ = false;
   OtherModel report_;
 };
 

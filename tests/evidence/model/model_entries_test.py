@@ -48,8 +48,9 @@ class TwoModelFilesTest(EvidenceTest):
         return self.check(exit_code, "t.jsonl", "--map", "M.tla", "--strict", *options)
 
     def test_the_invariants_and_properties_of_both_count(self):
-        for log_fields, first, second in (("<<>>", "M.cfg", "Pool.cfg"), (None, "Pool.cfg", "M.cfg")):
-            with self.subTest(first=first):
+        first, second = "M.cfg", "Pool.cfg"
+        for log_fields in ("<<>>", None):
+            with self.subTest(log_fields=log_fields):
                 self.write(pool(), mapping(RULES, log_fields, "Pool"), log(GOOD),
                            {first: model(), second: model("INVARIANT Bounded", clients='"c", "b", "a"')})
                 self.assertNotIn("warning", self.check_mapped(0))
@@ -60,7 +61,7 @@ class TwoModelFilesTest(EvidenceTest):
                 self.write({second: model("PROPERTY Grows")})
                 self.assertIn("Grows", self.check_mapped(1))
 
-    def test_the_second_file_may_name_a_definition_of_the_mapping(self):
+    def test_the_file_of_a_mapping_may_name_a_definition_of_the_mapping(self):
         self.write(pool(), mapping(RULES + 'NoC == "c" \\notin out', None, "Pool"), log(GOOD),
                    {"Pool.cfg": model(), "M.cfg": "INVARIANT NoC"})
         self.check_mapped(0)
@@ -73,22 +74,20 @@ class TwoModelFilesTest(EvidenceTest):
         self.assertRegex(self.check_mapped(3),
                          r"M\.tla:7:\d+: .*'seen'.*cannot read a variable of the mapping; test it in a rule")
 
-    def test_what_cannot_count_is_a_doubt(self):
-        self.write(pool("Other == Base"), mapping(RULES, None, "Pool"), log(GOOD), {"Pool.cfg": model()})
-        for text, cause in ((model(size=1), "differs in Size"), (model(behavior="Other"), "its behavior is Other"),
-                            ("CONSTANT Spare = 1", "differs in Spare"), ("INVARIANT Bouned", "Bouned is not defined"),
-                            ("INVARIANT Grows", "cannot be checked"), ("CONSTANT =", "no valid model file")):
+    def test_an_inherited_formula_that_cannot_count_is_refused(self):
+        self.write(pool(), mapping(RULES, None, "Pool"), log(GOOD), {"Pool.trace.cfg": model()})
+        for text, cause in (("INVARIANT Bouned", "does not define `Bouned`"), ("INVARIANT Grows", "cannot be checked"),
+                            ("CONSTANT =", "model-syntax")):
             with self.subTest(text=text):
-                self.write({"M.cfg": text})
-                self.assertRegex(self.check_mapped(2), cause + r".*\[unused-config]")
-                self.check_mapped(0, "--config", "Pool.cfg")
-        self.write({"M.cfg": model(size=1)})
-        self.check_mapped(0, "--constant", "Size=3")
+                self.write({"Pool.cfg": "\n" + text})
+                self.assertRegex(self.check_mapped(3), r"Pool\.cfg:2:.*" + cause)
+                self.check_mapped(0, "--config", "Pool.trace.cfg")
 
     def test_the_file_of_a_mapping_may_have_other_constants(self):
-        self.write(pool(), mapping(RULES, "<<>>", "Pool"), log(BAD),
-                   {"Pool.cfg": model("INVARIANT Bounded"), "M.cfg": model(size=3)})
-        self.check_mapped(0)
+        for log_fields in ("<<>>", None):
+            self.write(pool(), mapping(RULES, log_fields, "Pool"), log(BAD),
+                       {"Pool.cfg": model("INVARIANT Bounded"), "M.cfg": model(size=3)})
+            self.check_mapped(0)
 
     def test_a_replacement_that_the_file_of_a_mapping_does_not_inherit_is_listed(self):
         self.write(pool("One == 1"), mapping(RULES, "<<>>", "Pool"), log(GOOD), {"M.cfg": "CONSTANT Size = 3"})
@@ -120,9 +119,19 @@ class TwoModelFilesTest(EvidenceTest):
         self.write({"Pool.cfg": model(clients="c1, c2", behavior="Growing")})
         self.check_mapped(1)
 
-    def test_what_the_model_for_traces_leaves_out_is_listed(self):
-        self.write(pool(), trace(BAD), {"Pool.cfg": model("INVARIANT Bounded"), "Pool.trace.cfg": model()})
-        self.assertIn("not checked: Bounded of Pool.cfg", self.check(0, "t.jsonl", "--spec", "Pool.tla", "--strict"))
+    def test_the_model_for_traces_inherits_the_formulas_of_the_main_one(self):
+        self.write(pool(), trace(BAD), {"Pool.cfg": model("INVARIANT Bounded", size=9), "Pool.trace.cfg": model()})
+        self.assertIn("Pool.cfg lists Bounded; to check without it, give --config Pool.trace.cfg",
+                      self.check(1, "t.jsonl", "--spec", "Pool.tla"))
+        self.check(0, "t.jsonl", "--spec", "Pool.tla", "--config", "Pool.trace.cfg")
+        self.write(mapping(RULES, None, "Pool"), log(BAD))
+        self.check_mapped(1)
+        self.write({"M.cfg": 'CONSTANT Client = {"a", "b", "c", "d"}'})
+        self.check_mapped(1)
+        self.write(log(GOOD))
+        self.check_mapped(0)
+        self.write({"Pool.cfg": model("PROPERTY Grows")})
+        self.assertIn("Grows", self.check_mapped(1))
 
 
 class EntriesTest(EvidenceTest):
@@ -169,7 +178,7 @@ class EntriesTest(EvidenceTest):
                 self.write(trace(GOOD, end))
                 self.check_pool(1)
                 self.write(trace(GOOD))
-                self.check_pool(0)
+                self.assertIn("[open-obligation]", self.check_pool(2))
         self.write(pool(r"""Spec == Base /\ \A c \in {"c"} : [][c \notin out']_out"""), trace(BAD))
         self.assertIn("violated at event 5", self.check_pool(1))
 
