@@ -7,6 +7,7 @@
 
 #include "checker/driver/driven/driven_run.h"
 #include "checker/driver/entity_options.h"
+#include "checker/driver/events_around.h"
 #include "checker/driver/input/read_warnings.h"
 #include "checker/driver/input/search_history.h"
 #include "checker/driver/log/mapped_lines.h"
@@ -72,14 +73,14 @@ class DivergencePass {
     order_ = std::make_unique<OrderEvidence>(*events_, input_.options());
     const eval::WorkLimit::Stop stop(refine::TimeLimit::StopOf(input_.options().budget.time_limit));
     if (found_.scope == Divergences::Scope::kOtherLines) return Read(nullptr);
-    auto program = std::make_shared<program::Program>(*side_->loaded.program);
-    program->liveness.clear();
+    const refine::SplitProgram split = refine::SplitFormulas(*side_->loaded.program);
+    side_->c.program = split.program;  // the explanations name its expressions
     const SearchSettings& settings = side_->search;
     refine::Budget budget = settings.budget;
     budget.finds_former_titles = false;
-    refine::Stepper stepper(program, side_->constants, budget, settings.eval, settings.guards);
+    refine::Stepper stepper(split.program, side_->constants, budget, settings.eval, settings.guards);
     const auto clock_error_ns = found_.has_one_order ? std::nullopt : events_->merged().header().clock_error_ns;
-    refine::RecoveringSearch search(stepper, input_.header(), clock_error_ns, ProvedIndex(),
+    refine::RecoveringSearch search(stepper, split, input_.header(), clock_error_ns, ProvedIndex(),
                                     {[this](const refine::CheckResult& finding) { return Add(finding, ""); },
                                      [this](const refine::CheckResult& finding) { return IsKnown(finding); }});
     Read(&search);
@@ -103,10 +104,7 @@ class DivergencePass {
     for (const trace::Doubt& doubt : proved_.result.doubts) {
       if (std::ranges::count(doubts, doubt.code, &trace::Doubt::code) == 0) c.result.AddDoubt(doubt);
     }
-    for (const auto& property : side_->loaded.program->liveness) {
-      c.result.AddDoubt({DoubtKind::kUndecidedProperty,
-                         "the property " + property.name + " was not decided: the trace has rejected lines"});
-    }
+    c.owed_since = OwedEvents(*side_, *events_);
     c.reading = proved_.reading;
     c.unseen_specs = proved_.unseen_specs;
     if (Conforms(c.result)) c.basis = BasisOfPass(input_, events_->merged(), report::Basis::Order::kLogged);

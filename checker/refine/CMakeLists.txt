@@ -35,7 +35,7 @@ kelpie_room(checker/refine
     order/refute/merged_refuter.cpp order/outlook/path_outlook.cpp order/refute/pending_stepper.cpp order/part/twins.cpp
     order/window_search.cpp
     order/liveness/last_states.cpp order/liveness/liveness_search.cpp order/liveness/obligation_slot.cpp
-    recovery/guess_checker.cpp recovery/guess_limit.cpp
+    recovery/guess_checker.cpp recovery/guess_limit.cpp recovery/split_formulas.cpp
     recovery/recovering_search.cpp recovery/recovery.cpp recovery/relaxed_claim.cpp recovery/tied_events.cpp
     solver/guards.cpp solver/symbolic_frontier.cpp
     order/spares/reachable_states.cpp order/spares/spare_sweep.cpp order/outlook/conserved_sums.cpp

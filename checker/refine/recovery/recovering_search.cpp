@@ -9,6 +9,7 @@
 #include "checker/refine/recovery/recovery.h"
 #include "checker/refine/time_limit.h"
 #include "checker/value/value_order.h"
+#include "trace/value/doubt_kind.h"
 #include "trace/value/text.h"
 
 namespace kelpie::refine {
@@ -72,15 +73,18 @@ CheckResult FindingOf(const std::string& spec, Explanation why, const EventRefer
 
 }  // namespace
 
-RecoveringSearch::RecoveringSearch(Stepper& stepper, const trace::Header& header,
+RecoveringSearch::RecoveringSearch(Stepper& stepper, const SplitProgram& split, const trace::Header& header,
                                    std::optional<std::int64_t> clock_error_ns, std::uint64_t proved_index,
                                    Listener listener)
     : stepper_(stepper),
       observer_(stepper.shared_program(), header, &stepper.evaluator()),
       search_(stepper, observer_.claimed_spec()),
+      guesses_(stepper, split),
       ties_(clock_error_ns),
       proved_index_(proved_index),
-      listener_(std::move(listener)) {}
+      listener_(std::move(listener)) {
+  search_.ExpectNodes(header);
+}
 
 void RecoveringSearch::Feed(const trace::Event& event, EventReference where, const observe::EventTerms& terms) {
   search_.NoteEvent(event, where, event.has_input());
@@ -153,6 +157,7 @@ void RecoveringSearch::Take(observe::Observation& observation, const EventRefere
   if (const auto& action = observation.steps.front().action;
       action && observation.steps.size() == 1 && finding.failed_at)
     DescribeAction(stepper_.program(), *action, *finding.failed_at);
+  if (!finding.explanations.empty()) guesses_.SkipKnownConjuncts(finding.explanations.front());
   rejections_[0] = !listener_.add(finding) && (finding.explanations.empty() || !RepeatsOffset(finding.explanations[0]));
   if (2 * rejections_.count() < rejections_.size())
     return Recover(observation, where, std::ranges::count(recent_, recent_.back()) > 1);
@@ -213,7 +218,7 @@ void RecoveringSearch::Recover(const observe::Observation& observation, const Ev
 
 void RecoveringSearch::ReportBroken(const Frontier* before, const Frontier& after, const EventReference& where) {
   const CheckResult& report = search_.verdict().report();
-  for (Explanation& why : guesses_.FindBroken(stepper_, before, after)) {
+  for (Explanation& why : guesses_.FindBroken(before, after)) {
     if (!report.explanations.empty() && IsSameFault(report.explanations.front(), why)) continue;
     listener_.add(FindingOf(report.spec, std::move(why), where));
   }
@@ -235,6 +240,10 @@ bool RecoveringSearch::RepeatsOffset(const Explanation& why) {
 CheckResult RecoveringSearch::Finish() {
   TakeTies();
   if (!stop_) search_.Finish();
+  for (const std::string& name : guesses_.undecided()) {
+    search_.verdict().Warn(trace::DoubtKind::kUndecidedProperty,
+                           name + " was not decided: a part of it has no value in the state after a rejected line");
+  }
   return search_.verdict().Build();
 }
 

@@ -1,6 +1,6 @@
 // Follows a trace past its rejected events, for --keep-going.
 //
-//   RecoveringSearch search(stepper, header, clock_error_ns, proved_index, listener);
+//   RecoveringSearch search(stepper, split, header, clock_error_ns, proved_index, listener);
 //   while (... && !search.stop()) search.Feed(event, where, terms);
 //   CheckResult rest = search.Finish();
 //
@@ -33,13 +33,14 @@ class RecoveringSearch {
     std::function<bool(const CheckResult&)> is_known;  // its cause has an example already
   };
 
-  // The stepper has no liveness property, and outlives the object. `clock_error_ns`: absent if the trace has one order.
-  // `proved_index`: of the event that the first finding must be about; 0: any.
-  RecoveringSearch(Stepper& stepper, const trace::Header& header, std::optional<std::int64_t> clock_error_ns,
-                   std::uint64_t proved_index, Listener listener);
+  // The stepper has the program of `split`, and both outlive the object. `clock_error_ns`: absent if the trace has one
+  // order. `proved_index`: of the event that the first finding must be about; 0: any.
+  RecoveringSearch(Stepper& stepper, const SplitProgram& split, const trace::Header& header,
+                   std::optional<std::int64_t> clock_error_ns, std::uint64_t proved_index, Listener listener);
 
   void Feed(const trace::Event& event, EventReference where, const observe::EventTerms& terms);
-  // Unless the search has stopped: the result as if the rejected events had been explained.
+  // Unless the search has stopped: the result as if the rejected events had been explained. It may violate a
+  // liveness property.
   [[nodiscard]] CheckResult Finish();
 
   [[nodiscard]] const std::optional<RecoveryStop>& stop() const { return stop_; }
