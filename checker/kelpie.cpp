@@ -28,6 +28,7 @@
 #include "checker/eval/running.h"
 #include "checker/explore/explorer.h"
 #include "checker/explore/simulator.h"
+#include "checker/explore/tlc/log_cursor.h"
 #include "checker/explore/tlc/trace_spec.h"
 #include "checker/load/spec_loading.h"
 #include "checker/minimize/minimize.h"
@@ -249,7 +250,7 @@ eval::EvalOptions WithNewSearch(eval::EvalOptions evaluation, const ExploreOptio
 
 // The search with which the audit of --strict tests other formulas. Its progress appears as that of the audit.
 driver::ModelSearch AuditSearch(ExploreOptions options, const eval::EvalOptions& quiet, explore::Monitor* outer) {
-  if (!options.tests_unlisted) return nullptr;
+  if (!options.tests_unlisted || trace::IsAccepted(options.accepted_doubts, "unlisted-invariant")) return nullptr;
   options.check_deadlock = options.continues = false;
   options.progress = nullptr;
   options.show_graph = nullptr;
@@ -480,7 +481,9 @@ Result<ExploreResult> Explore(const Spec& spec, const ExploreOptions& options) {
                             .config_file = spec.config_file,
                             .sources = spec.sources,
                             .program = spec.program};
-    if (options.stuck.is_wanted && !report.emplace(names, options.stuck, eval_options).error().empty())
+    // Only the report finds out whether a model that passes has read its log.
+    if ((options.stuck.is_wanted || explore::MayHaveLog(*spec.program)) &&
+        !report.emplace(names, options.stuck, eval_options).error().empty())
       return Failure(report->error());
     names.diagnostics = spec.warnings;
     driver::ExplorationAudit audit(
@@ -491,7 +494,8 @@ Result<ExploreResult> Explore(const Spec& spec, const ExploreOptions& options) {
     ExploreResult explored;
     const auto explain = [&](const explore::StateStore* store, explore::ExploreResult& result) {
       audit.EndSearch(evaluator, store, result);
-      if (report) report->Make(evaluator, store, result, explored);
+      if (report && (options.stuck.is_wanted || result.outcome == explore::Outcome::kOk))
+        report->Make(evaluator, store, result, explored);
     };
     if (is_simulation) {
       explored.result = SimulateBehaviors(evaluator, options, watcher);
@@ -503,6 +507,7 @@ Result<ExploreResult> Explore(const Spec& spec, const ExploreOptions& options) {
     if (checkpoints && !checkpoints->error().empty()) return Failure(checkpoints->error());
     explored.warnings = WarningsOf(*spec.program, options.check_liveness && !is_simulation);
     audit.Finish(evaluator, AuditSearch(options, quiet, watcher), explored);
+    driver::WeighDoubtsOfModel(options.accepted_doubts, options.is_strict, explored);
     explored.seconds = std::chrono::duration<double>(Clock::now() - begin).count();
     return explored;
   });

@@ -223,9 +223,11 @@ struct ExploreOptions {
   std::size_t listed_violations_max = 0;  // with `continues`: so many violations get a behavior, also of one kind
   driver::StuckOptions stuck = {};
   eval::TlcSettings tlc = {};
-  bool is_strict = false;        // an action that is never taken and a vacuous invariant are doubts too
+  bool is_strict = false;        // advice, such as an action that is never taken, is looked for and prevents a pass
   bool measures_memory = false;  // all growth of the process counts toward memory_bytes_max, also that of other threads
   bool tests_unlisted = true;    // with is_strict: a second search tests the formulas that the model file omits
+  // --accept-doubt. Any other doubt about the verdict ends the exploration with Outcome::kLimit.
+  std::vector<std::string> accepted_doubts = {};
 };
 
 using ExploreResult = report::Exploration;

@@ -9,14 +9,17 @@
 #include "checker/driver/model/vacuous_formulas.h"
 #include "checker/eval/running.h"
 #include "checker/explore/action_of_step.h"
+#include "checker/explore/outcome.h"
 #include "checker/explore/store/state_store.h"
 #include "checker/explore/tlc/log_cursor.h"
 #include "checker/liveness/tableau.h"
 #include "checker/program/expr_facts.h"
 #include "checker/program/formula_parts.h"
+#include "checker/report/json.h"
 #include "checker/report/text.h"
 #include "checker/value/value_order.h"
 #include "tla/resolve/expr_parts.h"
+#include "trace/value/accepted_doubts.h"
 #include "trace/value/doubt_kind.h"
 
 namespace kelpie::driver {
@@ -176,6 +179,11 @@ void ExplorationAudit::Finish(eval::Evaluator& evaluator, const ModelSearch& sea
                         program_.next.is_valid() && options_.check_deadlock.value_or(program_.check_deadlock())};
     if (result.undecided.empty()) AddTautologies(evaluator);
     AddDoubtsOfPass(explored);
+    // A postcondition that holds says by itself how much of the log must be read.
+    const bool is_end_checked = !model.postconditions.empty() && result.behavior_count == 0;
+    for (trace::Doubt& doubt : doubts_) {
+      if (doubt.is(DoubtKind::kUnknownCursor) && is_end_checked) doubt.is_note = !options_.is_strict;
+    }
   }
   explored.doubts = std::move(doubts_);
 }
@@ -248,6 +256,28 @@ void ExplorationAudit::AddDoubtsOfPass(const report::Exploration& explored) {
   doubts_.emplace_back(DoubtKind::kNothingChecked,
                        std::string(names_.config_file.empty() ? "there is no model file, so " : "") +
                            "no invariant and no property was checked");
+  // The run can still fail by a deadlock, which is checked unless the model turns that off.
+  doubts_.back().is_note = explored.checked->has_deadlock_check && !options_.is_strict;
+}
+
+void WeighDoubtsOfModel(std::span<const std::string> accepted, bool is_strict, report::Exploration& explored) {
+  using explore::Outcome;
+  explore::ExploreResult& result = explored.result;
+  trace::AcceptDoubts(accepted, explored.doubts);
+  const auto explains_violation = [&](const trace::Doubt& doubt) {
+    const bool is_of_other_model = doubt.is(DoubtKind::kStaleTranslation) || doubt.is(DoubtKind::kUnknownConstant) ||
+                                   doubt.is(DoubtKind::kModuleClass);
+    return doubt.prevents_pass(false) && (is_of_other_model || (doubt.is(DoubtKind::kModelView) && result.loop_to));
+  };
+  if (result.outcome == Outcome::kOk) {
+    if (!trace::PreventsPass(explored.doubts, is_strict)) return;
+  } else if (report::ExitOf(result.outcome) == 1 && std::ranges::any_of(explored.doubts, explains_violation)) {
+    if (result.violations.empty()) result.violations.push_back({result.outcome, result.violated, 1, result.trace});
+  } else {
+    return;
+  }
+  result.fails_strict = true;
+  explore::FailAtLimit(result, trace::PreventsPass(explored.doubts, false) ? "--accept-doubt" : "--strict", 0);
 }
 
 }  // namespace kelpie::driver

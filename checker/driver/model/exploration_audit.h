@@ -5,6 +5,9 @@
 //   audit.Finish(evaluator, explore_again, explored);       // when the store is gone
 #pragma once
 
+#include <span>
+#include <string>
+
 #include "checker/driver/model/missing_keys.h"
 #include "checker/driver/model/state_scan.h"
 #include "checker/driver/model/unlisted_formulas.h"
@@ -47,5 +50,8 @@ class ExplorationAudit {
   bool has_log_ = false;     // EndSearch sets it
   bool is_audited_ = false;  // AddUnexercised has run
 };
+
+// Marks the accepted doubts, and lets the others remove the verdict. A counterexample stays in the result.
+void WeighDoubtsOfModel(std::span<const std::string> accepted, bool is_strict, report::Exploration& explored);
 
 }  // namespace kelpie::driver

@@ -49,6 +49,14 @@ std::vector<program::PredicatePart> InvariantPartsBeyondTypes(const program::Pro
 
 namespace {
 
+// Whether the property says nothing about later states, as `P` and `Spec => P` do.
+bool IsOnlyInitial(const program::Program& program, const std::string& name) {
+  return std::ranges::count(program.initial_properties, name) > 0 &&
+         std::ranges::count(program.invariants, name, &program::Invariant::name) == 0 &&
+         std::ranges::count(program.action_properties, name, &program::ActionProperty::name) == 0 &&
+         std::ranges::count(program.liveness, name, &program::LivenessProperty::name) == 0;
+}
+
 // Safe /\ <>Q has one. Beside a [][A]_v, a state predicate is the initial predicate of a specification.
 bool HasStrayPredicate(const program::Program& program, ExprId property) {
   const auto is_state = [](const Expr& e) { return e.level == resolve::Level::kState; };
@@ -106,16 +114,17 @@ trace::Doubts FindFormulaDoubts(const program::Program& program, const std::vect
       if (level != resolve::Level::kState && facts->IsFixed(program.Body(id))) {
         AddDoubtAt(DoubtKind::kConstantFormula, place, formula.name + " reads no variable, so it checks no state",
                    doubts);
-      } else if (level <= resolve::Level::kState && std::ranges::count(model.invariants, id) == 0) {
+      } else if (IsOnlyInitial(program, formula.name)) {
         AddDoubtAt(
             DoubtKind::kInitialProperty, place,
             "the property " + formula.name + " has no temporal operator, so it is checked only in initial states",
             doubts);
       } else if (level == resolve::Level::kTemporal && HasStrayPredicate(program, program.Body(id))) {
-        AddDoubtAt(DoubtKind::kInitialProperty, place,
-                   "a conjunct of the property " + formula.name +
-                       " has no temporal operator, so it is checked only in initial states",
-                   doubts);
+        const std::string cause = "a conjunct of the property " + formula.name +
+                                  " has no temporal operator, so it is checked only in initial states";
+        trace::AddOnce(trace::Doubt(DoubtKind::kVacuousProperty, {.file = place.file, .line = place.line}, cause)
+                           .WithCure("list the conjunct under INVARIANT, or put [] before it"),
+                       doubts);
       }
     }
   }

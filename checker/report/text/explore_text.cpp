@@ -6,6 +6,7 @@
 #include "checker/report/text.h"
 #include "checker/value/value_order.h"
 #include "trace/value/accepted_doubts.h"
+#include "trace/value/doubt_text.h"
 #include "trace/value/printable.h"
 
 namespace kelpie::report {
@@ -145,7 +146,8 @@ std::string ExploreHeadline(const explore::ExploreResult& result, const program:
   } else if (result.outcome == Outcome::kLimit && result.limit_name == "memory") {
     out += "limit reached: the system has no more memory; lower --max-memory and use --spill, or bound the model";
   } else if (result.fails_strict) {
-    out += "inconclusive: nothing was violated, but --strict does not pass with doubts";
+    out += result.violations.empty() ? "inconclusive: no violation was found" : "inconclusive: a violation was found";
+    out += result.limit_name == "--strict" ? ", but --strict found advice to follow" : ", but that is in doubt";
   } else if (result.outcome == Outcome::kLimit) {
     out += "limit reached: " + result.limit_name + " " + std::to_string(result.limit_value);
   } else {
@@ -202,16 +204,10 @@ void WriteChecked(const CheckedFormulas& checked, std::string& out) {
   if (!text.empty()) out += "  checked:" + text.substr(1) + "\n";
 }
 
-// The caller prints the warnings, so the report has them only if they decide its result.
 void WriteModelDoubts(const Exploration& explored, std::string& out) {
-  const bool is_rejected = explored.result.fails_strict;
-  const std::vector<Warning> printed = WarningsOf(explored);
-  for (const trace::Doubt& doubt : explored.doubts) {
-    if (!is_rejected && std::ranges::count(printed, doubt.code, &Warning::code) > 0) continue;
-    out += (doubt.is_note ? "  note: " : "  warning: ") + trace::PrintableLine(doubt.Text()) + "\n";
-    if (is_rejected && doubt.prevents_pass(true)) out.append("    to resolve it: ").append(doubt.cure) += "\n";
-  }
-  if (is_rejected) out += "  " + trace::AcceptanceAdvice(explored.doubts, true) + "\n";
+  out += trace::DoubtLines(explored.doubts, "  ");
+  if (!explored.result.fails_strict) return;
+  out += "  " + trace::AcceptanceAdvice(explored.doubts, explored.result.limit_name == "--strict") + "\n";
 }
 
 // All that follows the counterexample.

@@ -60,9 +60,21 @@ class ModelTest(EvidenceTest):
 
 class Doubts(ModelTest):
     def assert_doubt(self, code, files, *options):
+        """The first of the codes removes the pass."""
+        first = code.partition(",")[0]
         with self.subTest(files=files):
             self.write(files)
-            self.assertIn(f"[{code.partition(',')[0]}]", self.explore(0, *options))
+            self.assertRegex(self.explore(2, *options),
+                             rf"(?s)in doubt\n.*\[{first}].*to resolve {first}: .*--accept-doubt {first}\n")
+            self.explore(0, "--accept-doubt", first, *options)
+            if not options:
+                self.assertRegex(self.tlc(0), rf"Warning: .*\[{first}]")
+        self.assert_advice(code, files, *options, exit_code=2)
+
+    def assert_advice(self, code, files, *options, exit_code=0):
+        with self.subTest(files=files):
+            self.write(files)
+            self.assertIn(f"[{code.partition(',')[0]}]", self.explore(exit_code, *options))
             self.assertIn(f"--accept-doubt {code}\n", self.explore(2, "--strict", *options))
             self.assertIn("(accepted)", self.explore(0, "--strict", "--accept-doubt", code, *options))
 
@@ -93,9 +105,12 @@ class Doubts(ModelTest):
         self.assertTrue(is_shown)
 
     def test_nothing_is_checked(self):
-        self.assert_doubt("nothing-checked", kiln("SPECIFICATION Spec\n"))
-        self.assert_doubt("nothing-checked", kiln("SPECIFICATION Spec\n"), "--simulate", "2")
-        self.assert_doubt("nothing-checked", kiln("SPECIFICATION Spec\nPROPERTY Hot\n"), "--skip-liveness")
+        model = "SPECIFICATION Spec\nCHECK_DEADLOCK FALSE\n"
+        self.assert_doubt("nothing-checked", kiln(model))
+        self.assert_doubt("nothing-checked", kiln(model), "--simulate", "2")
+        self.assert_doubt("nothing-checked", kiln(model + "PROPERTY Hot\n"), "--skip-liveness")
+        self.assert_advice("nothing-checked", kiln("SPECIFICATION Spec\n"))
+        self.assert_clean({"Kiln.tla": "---- MODULE Kiln ----\nASSUME {1} # {}\n====\n", "Kiln.cfg": ""})
         self.assert_clean(kiln("SPECIFICATION Spec\nCHECK_DEADLOCK TRUE\n"))
         self.assert_clean(kiln("SPECIFICATION Spec\n", step=r'Assert(heat < 9, "hot") /\ (Fire \/ Cool)'))
 
@@ -115,11 +130,11 @@ class Doubts(ModelTest):
                                r"Fire \/ Cool \/ (heat' = heat + 1 /\ UNCHANGED tray)"))
 
     def test_a_formula_cannot_fail(self):
-        for code, formula in (("initial-property", "heat < 2"), ("constant-formula", "[](1 < 2)"),
-                              ("tautology", "WF_vars(Next)"),
+        self.assert_doubt("initial-property", kiln(SAFE + "PROPERTY P\n", "P == heat < 2"))
+        for code, formula in (("constant-formula", "[](1 < 2)"), ("tautology", "WF_vars(Next)"),
                               ("tautology,vacuous-property", r"\A n \in 3..1 : <>(heat = n)")):
-            self.assert_doubt(code, kiln(SAFE + "PROPERTY P\n", "P == " + formula))
-        self.assert_doubt("constant-formula", kiln(SAFE + "INVARIANT P\n", "P == 1 < 2"))
+            self.assert_advice(code, kiln(SAFE + "PROPERTY P\n", "P == " + formula))
+        self.assert_advice("constant-formula", kiln(SAFE + "INVARIANT P\n", "P == 1 < 2"))
         for formula in (r"Init /\ [][Next]_vars", "[]Safe", "WF_vars(Cool)", r"WF_vars(Next) /\ Hot"):
             self.assert_clean(kiln(SAFE + "PROPERTY P\n", "P == " + formula))
         self.assert_clean(kiln(SAFE + "INVARIANT P\n", 'P == TLCGet("level") < 9'))
@@ -127,7 +142,7 @@ class Doubts(ModelTest):
     def test_no_state_satisfies_the_left_side_of_a_property(self):
         for formula in ("heat = 1 => <>(heat = 9)", "heat = 7 ~> heat = 9", "[](heat = 7 => <>(heat = 9))",
                         r"\A n \in 5..6 : heat = n ~> heat = 9", r"Hot /\ (heat = 7 ~> heat = 9)"):
-            self.assert_doubt("vacuous-property", kiln(SAFE + "PROPERTY P\n", "P == " + formula), "--workers", "2")
+            self.assert_advice("vacuous-property", kiln(SAFE + "PROPERTY P\n", "P == " + formula), "--workers", "2")
         for formula in ("heat = 0 => Hot", "heat = 3 ~> heat = 0", r"\A n \in 3..6 : heat = n ~> heat = 0",
                         "[](heat = 2 => Hot)", "IF heat = 1 THEN []Safe ELSE Hot"):
             self.assert_clean(kiln(SAFE + "PROPERTY P\n", "P == " + formula))
@@ -366,7 +381,7 @@ class Doubts(ModelTest):
 
         for formula in ("[][heat = 1 => Safe]_vars", "[][heat' > 0 => heat >= heat]_heat",
                         r"\A n \in 1..2 : [][tray.pots[n] = tray.pots[n]]_vars"):
-            self.assert_doubt("missing-prime", files(formula))
+            self.assert_advice("missing-prime", files(formula))
         self.assert_clean(files("[][tray.door.shut]_heat"))
         self.assert_clean(files("[][heat < 4]_heat"))
         self.assert_clean(files("[][heat' # heat => tray' = tray]_heat"))
@@ -428,7 +443,7 @@ class Doubts(ModelTest):
 
     def test_a_state_predicate_stands_beside_liveness(self):
         for formula in (r"Safe /\ Hot", r"\A n \in 1..2 : heat < n /\ Hot", r"heat < 1 /\ []Safe"):
-            self.assert_doubt("initial-property", kiln(SAFE + "PROPERTY P\n", "P == " + formula))
+            self.assert_advice("vacuous-property", kiln(SAFE + "PROPERTY P\n", "P == " + formula))
 
     def test_two_invariants_share_a_let(self):
         for heat, exit_code in ((1, 0), (7, 2)):
@@ -473,18 +488,18 @@ class Doubts(ModelTest):
         self.assert_clean(invariant("heat = 3 => tray.door.shut"))
 
     def test_an_action_contradicts_its_unchanged(self):
-        self.assert_doubt("changed-and-unchanged,untaken-action",
-                          kiln(step=r"Fire \/ Cool \/ (Warm /\ UNCHANGED vars)"))
+        self.assert_advice("changed-and-unchanged,untaken-action",
+                           kiln(step=r"Fire \/ Cool \/ (Warm /\ UNCHANGED vars)"))
         for action in (r"heat' = 7 /\ UNCHANGED <<tray, heat>>", r"UNCHANGED vars /\ IF TRUE THEN heat' = 7 ELSE TRUE",
                        r"\E n \in 1..2 : heat' = n /\ UNCHANGED vars", r"heat' = tray.pots[1] /\ UNCHANGED vars"):
             codes = "changed-and-unchanged" + (",untaken-action" if "7" in action else "")
-            self.assert_doubt(codes, kiln(step=rf"Fire \/ Cool \/ ({action})"))
+            self.assert_advice(codes, kiln(step=rf"Fire \/ Cool \/ ({action})"))
         self.assert_clean(kiln(step=r"Fire \/ Cool \/ (UNCHANGED tray /\ IF heat < 3 THEN Warm ELSE UNCHANGED heat)"))
 
     def test_except_outside_the_domain_is_found_by_every_search(self):
         for update in FAULTY_UPDATES:
             for options in ((), ("--workers", "3"), ("--no-caches",), ("--simulate", "2"), ("--checkpoint", "saved")):
-                self.assert_doubt("except-outside-domain", kiln(step=updating(update)), *options)
+                self.assert_advice("except-outside-domain", kiln(step=updating(update)), *options)
         self.assertIn("STARTMSG 2144:3", self.tlc(0, "-tool"))
         self.assert_clean(kiln(step=updating("!.pots[1 + (heat % 2)] = 1, !.door.shut = FALSE")))
 
@@ -517,10 +532,19 @@ class Doubts(ModelTest):
             result = self.check_json(2 if codes else 0, "t.jsonl", "--spec", "Kiln.tla", "--strict")
             self.assertEqual([one["code"] for one in result["doubts"]], codes)
 
-    def test_each_report_fails_with_strict(self):
+    def test_a_violation_of_another_model_is_in_doubt(self):
+        for code, files in (("unknown-constant", kiln(SAFE + "INVARIANT P CONSTANT top = 9", "Top == 2 P == heat < Top")),
+                            ("model-view", kiln(SAFE + "PROPERTY P VIEW V", "V == heat P == <>(heat = 9)"))):
+            with self.subTest(code=code):
+                self.write(files)
+                self.assertRegex(self.explore(2), rf"(?s)a violation was found, but.*state 3.*P is violated.*\[{code}]")
+                self.explore(1, "--accept-doubt", code)
+                self.assertIn(f"[{code}]", self.tlc(13 if code == "model-view" else 12))
+
+    def test_each_report_fails_with_a_doubt(self):
         self.write(kiln("SPECIFICATION Spec\nPROPERTY Safe\n"))
         result = self.result("--strict", "--junit", "r.xml", "--html", "r.html")
-        self.assertEqual((result["result"], result["limit"]["option"]), ("limit", "--strict"))
+        self.assertEqual((result["result"], result["limit"]["option"]), ("limit", "--accept-doubt"))
         self.assertIn("initial-property", ElementTree.parse(self.folder / "r.xml").find(".//error").text)
         self.assertIn("initial-property", (self.folder / "r.html").read_text())
         self.assertEqual([(one["code"], one["line"]) for one in result["doubts"]],
@@ -539,13 +563,13 @@ class FileLines(ModelTest):
                            (r'[i \in 1..2 |-> Lines("d")[i].to]', "d:3"), ('Tail(CSVRead(<<"to">>, ",", "e"))', "e:3")):
             self.write(following(log))
             for options in ((), ("--workers", "2"), ("--no-caches",)):
-                self.assertIn(f"no step takes line 2 ({place})\n", self.explore(0, *options))
+                self.assertIn(f"no step takes line 2 ({place})\n", self.explore(2, *options))
         self.assertIn("line 1 is e:2", self.tlc(0, "-explain"))
         self.assertEqual(self.result()["stuck"]["place"], {"file": "e", "line": 3})
 
     def test_a_computed_entry_gets_no_place(self):
         self.write(following(r'[i \in 1..2 |-> [to |-> Lines("a")[i].to]]'), {"a": '{}\n' + '{"to": "open"}\n' * 2})
-        self.assertIn("no step takes line 2\n", self.explore(0))
+        self.assertIn("no step takes line 2\n", self.explore(2))
 
 
 class Tlc(ModelTest):
