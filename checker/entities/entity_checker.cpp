@@ -11,6 +11,7 @@
 #include "checker/entities/time/late_lines.h"
 #include "checker/liveness/progress.h"
 #include "checker/value/value_order.h"
+#include "trace/value/accepted_doubts.h"
 #include "trace/value/doubt_kind.h"
 
 namespace kelpie::entities {
@@ -394,6 +395,13 @@ std::optional<Failure> EntityChecker::Finish(const std::string& key, Entity& ent
     std::vector<PropertyProgress> found = progress->Tell(candidate.owed, candidate.state, is_closed);
     if (best.empty() || std::ranges::count_if(found, is_open) < std::ranges::count_if(best, is_open))
       best = std::move(found);
+  }
+  // Hidden steps or another order may meet the obligations, and only a replay that knows of the end looks for those.
+  const bool has_others = !entity.is_exact || entity.has_concurrent_lines || !stepper().budget().hidden.actions.empty();
+  if (!is_closed && has_others && std::ranges::any_of(best, is_open) &&
+      !trace::IsAccepted(setup_.options.accepted_doubts, trace::DoubtCode(trace::DoubtKind::kOpenObligation)) &&
+      Search({.key = key, .is_at_end = true, .is_closed = true}, entity, entity.kept.origin).conforms()) {
+    for (PropertyProgress& property : best) property.owed.clear();
   }
   tally_.counts.open += entity.is_done ? 0 : 1;
   for (PropertyProgress& property : best) {

@@ -35,8 +35,9 @@ class OwedTest : public CliTest {
     const VerbRun run = Run(property, lines, {"--json"});
     const json result = run.json();
     EXPECT_EQ(result["liveness"].size(), 1U) << run.out;
-    EXPECT_EQ(run.exit, result["liveness"][0]["result"] == "violated" ? 1 : 0) << run.out;
-    return result["liveness"][0];
+    const json& told = result["liveness"][0];
+    EXPECT_EQ(run.exit, told["result"] == "violated" ? 1 : told["owed"].empty() ? 0 : 2) << run.out;
+    return told;
   }
   static std::string Ask(int m) { return R"({"action":"Ask","args":{"m":)" + std::to_string(m) + "}}"; }
   static std::string Do(int m) { return R"({"action":"Do","args":{"m":)" + std::to_string(m) + "}}"; }

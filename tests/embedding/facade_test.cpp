@@ -114,6 +114,16 @@ TEST_F(Facade, AProgramCanListTheEventsThatLedToAViolation) {
   EXPECT_TRUE(story.events[1].is_refused);
 }
 
+TEST_F(Facade, ADoubtRemovesThePassOfAnExploration) {
+  const Spec spec =
+      ValueOf(LoadSpec({Path("Lock.tla"), Write("Bare.cfg", "INIT Init NEXT Next CHECK_DEADLOCK FALSE")}));
+  const ExploreResult doubted = ValueOf(Explore(spec));
+  EXPECT_EQ(doubted.result.outcome, explore::Outcome::kLimit);
+  ASSERT_EQ(doubted.doubts.size(), 1U);
+  EXPECT_EQ(doubted.doubts[0].code, "nothing-checked");
+  EXPECT_EQ(ValueOf(Explore(spec, {.accepted_doubts = {"nothing-checked"}})).result.outcome, explore::Outcome::kOk);
+}
+
 TEST_F(Facade, ImpossibleRequestsAreErrors) {
   EXPECT_FALSE(CheckTraces({}, options_));
   EXPECT_FALSE(Explore(Spec()));

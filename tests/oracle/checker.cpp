@@ -95,6 +95,8 @@ Exploration Checker::Explore(const Model& model, const Words& options, const std
   RemoveFolder(file);
   Words command = {program_, "explore", model.spec,     "--config", model.config, "--deadlock",
                    "off",    "--json",  "--dump-graph", "json",     "--out",      file};
+  // Only the graph is wanted, so the model has no formula, and the graph may have no step.
+  command.insert(command.end(), {"--accept-doubt", "nothing-checked,no-behavior"});
   command.insert(command.end(), model.options.begin(), model.options.end());
   command.insert(command.end(), options.begin(), options.end());
   const Outcome outcome = RunProgram(command, folder, cpu_seconds_max_);
