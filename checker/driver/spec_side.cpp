@@ -35,10 +35,6 @@ std::string DigestOf(const std::vector<std::string>& files, const std::string& m
 
 void ReportOtherModel(const load::OtherModel& other, const std::string& config_file, refine::CheckResult& result) {
   for (const std::string& name : other.left_out) result.config_ignored.push_back(name + " of " + other.file);
-  for (const std::string& part : other.unused) {
-    result.AddDoubt({trace::DoubtKind::kUnusedConfig,
-                     other.file + " was not used in full: " + part + "; choose a model file with --config"});
-  }
   const std::string cure = "; to check without it, give --config " + os::QuotePathForShell(config_file);
   for (refine::Explanation& explanation : result.explanations) {
     if (std::ranges::find(other.added, explanation.name) == other.added.end()) continue;
