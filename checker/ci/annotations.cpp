@@ -37,8 +37,10 @@ std::string GroupAnnotations(const FindingGroup& group) {
   const std::string others =
       group.checks.size() == 1 ? "" : "The same in " + report::Counted(group.checks.size() - 1, "other trace") + ".";
   if (finding.rule->is_warning()) {
-    return Annotation("warning", finding.locations.front(), "Kelpie: " + SpecLabel(check.name, check.spec),
-                      check.trace + ": " + finding.message + "\n" + others);
+    return Annotation(
+        finding.rule->is_note() ? "notice" : "warning", finding.locations.front(),
+        "Kelpie: " + SpecLabel(check.name, check.spec),
+        check.trace + ": " + finding.message + "\n" + FirstLines(finding.remedy, kExplanationBytesMax) + others);
   }
   std::string out = Annotation("error", finding.locations.front(), finding.message,
                                FirstLines(check.TextOf(finding), kExplanationBytesMax) + others);

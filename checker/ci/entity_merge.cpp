@@ -352,7 +352,7 @@ class EntityMerger {
     for (const Json& warning : ListField(merged, "diagnostics")) diagnostics.push_back(warning);
     CopyFields(merged,
                {"verdict", "events", "ignored", "limit", "vacuity", "basis", "coverage", "frontier_max", "hidden_steps",
-                "hidden_unlisted", "seconds", "doubts", "summary", "text", "events_reached", "entities"},
+                "hidden_unlisted", "seconds", "doubts", "summary", "text", "report", "events_reached", "entities"},
                json);
     if (with_liveness) json["liveness"] = merged.at("liveness");
   }

@@ -22,7 +22,8 @@ namespace kelpie::ci {
 // `text` between two workflow commands that keep the runner from finding commands in it.
 [[nodiscard]] std::string WithoutWorkflowCommands(const std::string& text);
 
-// Text for a terminal or a log. The failures and the tally come last, where a reader of a log begins.
+// Text for a terminal or a log. A passing check of a project takes one line. The failures and the tally come last,
+// where a reader of a log begins.
 [[nodiscard]] std::string TextSummary(const Model& model);
 
 [[nodiscard]] std::string JUnit(const Model& model);

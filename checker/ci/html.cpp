@@ -12,31 +12,30 @@ namespace {
 using report::HtmlPage;
 
 void WriteEntityCheck(const Check& check, bool is_open, HtmlPage& html) {
-  html.BeginBox(check.verdict, check.text.substr(0, check.text.find('\n')), is_open);
-  if (check.verdict != refine::Verdict::kConforms && !check.do_causes_decide)
+  html.BeginBox(check, check.trace + check.instance + ": " + check.headline, is_open);
+  if (!check.is_pass() && !check.do_causes_decide && check.findings.front().message != check.headline)
     html.Put("p", "reason", check.findings.front().message);
   html.Put("p", "soft",
            report::Counted(check.event_count, "event") + (check.name.empty() ? "" : " \u00b7 " + check.name));
   for (const std::string& line : check.basis) html.Put("p", "soft", line);
   report::WriteCauseTable(*check.entities, html);
-  report::WriteCauseBoxes(*check.entities, check.verdict, html.BeginBody());
-  html.Put("h3", "", "The whole log").Put("pre", "", check.counts_text);
+  report::WriteCauseBoxes(*check.entities, check.verdict, html.PutCaveatSummary(check).BeginBody());
+  html.Put("h3", "", "The whole log").Put("pre", "", check.whole_log_text);
   html.EndBox();
 }
 
 void WriteCheck(const Check& check, bool is_open, HtmlPage& html) {
   if (check.entities) return WriteEntityCheck(check, is_open, html);
-  const bool conforms = check.verdict == refine::Verdict::kConforms;
-  html.BeginBox(check.verdict, conforms ? check.trace + " conforms to " + check.spec : check.findings.front().message,
+  const bool conforms = check.is_pass();
+  const bool is_plain = !check.is_comparison && !check.expects_violation && check.accepted_causes.empty();
+  html.BeginBox(check,
+                conforms ? check.trace + (is_plain ? " " : ": ") + check.headline : check.findings.front().message,
                 is_open);
   html.Put("p", "soft",
            (conforms ? report::Counted(check.event_count, "event") : check.trace) +
                (check.name.empty() ? "" : " \u00b7 " + check.name));
   for (const std::string& line : check.basis) html.Put("p", "soft", line);
-  const auto is_warning = [](const Finding& finding) { return finding.rule->is_warning(); };
-  if (const auto count = std::ranges::count_if(check.findings, is_warning); count > 0)
-    html.Put("p", "open", report::Counted(count, "warning"));
-  html.BeginBody().Put("pre", "", check.text);
+  html.PutCaveatSummary(check).BeginBody().Put("pre", "", check.text);
   if (!conforms) {
     html.Open("ul", "plain");
     for (const Location& location : check.findings.front().locations) {
@@ -74,7 +73,8 @@ std::string Html(const Model& model, const std::string& title) {
     return std::pair(check->verdict != refine::Verdict::kViolates, check->verdict == refine::Verdict::kConforms);
   });
   HtmlPage html(title);
-  html.Open("p", "tally").Put("b", report::ColorOf(checks.front()->verdict), TallyText(model)).Close();
+  html.Open("p", "tally").Text(TallyHeading(model));
+  html.PutTally(model.reports()).Close();
   for (std::size_t i = 0; i < checks.size(); ++i)
     WriteCheck(*checks[i], i < HtmlPage::kOpenBoxesMax && checks[i]->verdict != refine::Verdict::kConforms, html);
   for (const std::string& line : model.unseen) html.Put("p", "soft", line);

@@ -1,5 +1,6 @@
 #include <algorithm>
 #include <map>
+#include <set>
 #include <span>
 
 #include "checker/ci/formats.h"
@@ -13,7 +14,7 @@ namespace {
 
 // The parts of a page add up to less than the 65,536 characters of a comment on GitHub.
 constexpr std::size_t kTableBytesMax = 6000;
-constexpr std::size_t kFailureBytesMax = 36'000;
+constexpr std::size_t kFailureBytesMax = 28'000;
 constexpr std::size_t kListBytesMax = 6000;
 constexpr std::size_t kBasisBytesMax = 4000;
 
@@ -57,7 +58,7 @@ std::string VerdictTable(const Model& model) {
       row += " | " + std::to_string(count);
     rows.insert(passes ? rows.end() : rows.begin() + static_cast<std::ptrdiff_t>(failing_count++), row + " |\n");
   }
-  return "\n| Specification | Conform | Violate | Inconclusive | Errors | Events |\n"
+  return "\n| Specification | Pass | Violate | Inconclusive | Errors | Events |\n"
          "| --- | ---: | ---: | ---: | ---: | ---: |\n" +
          PartsThatFit(rows, kTableBytesMax, "row");
 }
@@ -87,8 +88,35 @@ std::string FailureSection(const FindingGroup& group, bool is_folded) {
 }
 
 std::string WarningItem(const FindingGroup& group) {
-  return "- " + ShortCode(group.checks.front()->trace) + ": " + ShortCode(group.finding->message, 600) +
-         (group.checks.size() > 1 ? "; also in " + OtherTraces(group) : "") + "\n";
+  return "- " + ShortCode(group.checks.front()->trace) + (group.finding->rule->is_note() ? ", note: " : ": ") +
+         ShortCode(group.finding->message, 1200) + (group.checks.size() > 1 ? "; also in " + OtherTraces(group) : "") +
+         "\n";
+}
+
+std::string RemedySection(const Model& model) {
+  std::vector<std::string> blocks;
+  std::set<std::string> known;
+  for (const Check& check : model.checks) {
+    for (const Finding& finding : check.findings) {
+      if (!finding.remedy.empty() && known.insert(finding.remedy).second)
+        blocks.push_back(CodeBlock(FirstLines(finding.remedy, kBasisBytesMax / 2)));
+    }
+  }
+  return blocks.empty() ? "" : "\nThe remedies:\n\n" + PartsThatFit(blocks, kBasisBytesMax, "remedy text");
+}
+
+// The caveats other than doubts, which have the sections above.
+std::string CaveatSection(const Model& model) {
+  std::vector<std::string> blocks;
+  for (const Check& check : model.checks) {
+    if (check.pending_properties.empty() && check.hidden_count == 0 && check.accepted_causes.empty()) continue;
+    std::string text = report::PassLine(check) + "\n";
+    for (const std::string& title : check.accepted_causes) text += "  accepted: " + title + "\n";
+    blocks.push_back(CodeBlock(FirstLines(text + check.pending_text + check.hidden_text, kBasisBytesMax / 2)));
+  }
+  if (blocks.empty()) return "";
+  return "\n### Pending properties, hidden steps and accepted causes\n\n" +
+         PartsThatFit(blocks, kBasisBytesMax, "check");
 }
 
 std::string BasisSection(const Model& model) {
@@ -141,7 +169,7 @@ std::string Markdown(const Model& model) {
   std::string out = std::string("<!-- kelpie report -->\n## ") + (model.exit() == 0 ? "✅" : "❌") + " Kelpie, " +
                     TallyText(model) + "\n" + VerdictTable(model) + PartsThatFit(failures, kFailureBytesMax, "cause");
   if (!warnings.empty()) out += "\n### Warnings\n\n" + PartsThatFit(warnings, kListBytesMax, "warning");
-  out += BasisSection(model);
+  out += RemedySection(model) + CaveatSection(model) + BasisSection(model);
   if (model.coverage && !model.coverage->empty()) out += CoverageSection(*model.coverage);
   return out;
 }

@@ -6,6 +6,7 @@
 
 #include "checker/report/json.h"
 #include "checker/report/phrases.h"
+#include "trace/value/text.h"
 
 namespace kelpie::ci {
 
@@ -30,13 +31,16 @@ constexpr Rule kRules[] = {
     {"bad-input", "The trace cannot be checked",
      "The trace, the specification, the mapping or the model file cannot be used, so there is no verdict."},
     {"inconclusive", "The check is inconclusive",
-     "The search reached a limit, or --strict or --require-coverage found a gap. The trace may or may not conform."},
-    {"warning", "A check has a warning", "The verdict stands, but it may cover less than expected."},
+     "The result is in doubt, the search reached a limit, or --strict or --require-coverage found a gap. The trace may "
+     "or may not conform."},
+    {"warning", "A check has a warning",
+     "A doubt removes the verdict unless it is accepted. Advice says that the run or the model is weak."},
     {"violation/input", "The system did not accept an input",
      "The system refused an input that the specification enables, died, or was idle before a fair step."},
     {"violation/expected", "An expected violation is missing",
      "The check tests the specification or the mapping with a wrong trace, and they do not reject it as expected."},
     {"regression", "The head differs from the base", "The runs behave differently, or a hot path is slower."},
+    {"note", "A check has a note", "It says how the result came about, and changes no verdict."},
 };
 
 template <typename Item>
@@ -61,6 +65,13 @@ int Model::exit() const {
   exits.reserve(checks.size());
   for (const Check& check : checks) exits.push_back(report::ExitOf(check.verdict));
   return report::WorstExit(exits);
+}
+
+std::vector<const report::CheckReport*> Model::reports() const {
+  std::vector<const report::CheckReport*> all;
+  all.reserve(checks.size());
+  for (const Check& check : checks) all.push_back(&check);
+  return all;
 }
 
 std::vector<FindingGroup> GroupFindings(const Model& model) {
@@ -99,19 +110,13 @@ std::vector<std::vector<const Check*>> GroupPasses(const Model& model) {
   return groups;
 }
 
+std::string TallyHeading(const Model& model) {
+  return report::Counted(model.checks.size(), "check") + (model.shard.empty() ? "" : " in " + model.shard) + ": ";
+}
+
 std::string TallyText(const Model& model) {
-  std::string text;
-  const auto add = [&](refine::Verdict verdict, const char* singular, const char* plural) {
-    const auto count = std::ranges::count(model.checks, verdict, &Check::verdict);
-    if (count > 0) text += (text.empty() ? "" : ", ") + std::to_string(count) + " " + (count == 1 ? singular : plural);
-  };
-  add(refine::Verdict::kViolates, "violates", "violate");
-  add(refine::Verdict::kEvaluation, "cannot be evaluated", "cannot be evaluated");
-  add(refine::Verdict::kBadInput, "has bad input", "have bad input");
-  add(refine::Verdict::kInconclusive, "is inconclusive", "are inconclusive");
-  add(refine::Verdict::kConforms, "conforms", "conform");
-  return report::Counted(model.checks.size(), "check") + (model.shard.empty() ? "" : " in " + model.shard) + ": " +
-         text;
+  const auto text_of = [](const report::TallyPart& part) { return part.text; };
+  return TallyHeading(model) + trace::Joined(report::TallyOf(model.reports()), ", ", text_of);
 }
 
 std::string LocationText(const Location& location) {

@@ -8,7 +8,6 @@
 #pragma once
 
 #include <cstdint>
-#include <memory>
 #include <optional>
 #include <span>
 #include <string>
@@ -17,11 +16,7 @@
 
 #include "checker/ci/expected.h"
 #include "checker/ci/source_root.h"
-#include "checker/refine/verdict.h"
-
-namespace kelpie::report {
-struct EntityReport;
-}
+#include "checker/report/check_report.h"
 
 namespace kelpie::ci {
 
@@ -45,7 +40,9 @@ struct Rule {
   std::string_view title;
   std::string_view help;
 
-  [[nodiscard]] bool is_warning() const { return id == "warning"; }
+  [[nodiscard]] bool is_note() const { return id == "note"; }
+  // A note is one too: neither fails a check.
+  [[nodiscard]] bool is_warning() const { return id == "warning" || is_note(); }
 };
 
 [[nodiscard]] std::span<const Rule> AllRules();
@@ -59,24 +56,15 @@ struct Finding {
   // Of one cause for which entities fail. Other findings have none of these.
   std::string cause = {};
   std::uint64_t entity_count = 0;
-  std::string text = {};  // it replaces Check::text
+  std::string text = {};    // it replaces Check::text
+  std::string remedy = {};  // of a doubt: its lines, as the text has them
 };
 
 // The result for one trace and one specification, or of one comparison: then `spec` is "diff" or "bench".
-struct Check {
-  std::string name;  // in the project file, or empty
-  std::string trace;
-  std::string spec;
-  refine::Verdict verdict = refine::Verdict::kBadInput;
-  int failed_check = 0;  // refine::Check, or 0
-  std::uint64_t event_count = 0;
-  double seconds = 0;
-  std::string text;  // the whole explanation, with the replay command if it does not conform
-  std::vector<Finding> findings;
-  std::vector<std::string> basis = {};                        // of a pass: the lines that say what it rests on
-  std::shared_ptr<const report::EntityReport> entities = {};  // of a log whose causes are listed
-  bool do_causes_decide = false;                              // no other finding gives the verdict
-  std::string counts_text = {};  // of a check by entity: the end of `text`, which is about the whole log
+// Its text has the replay command if it does not conform.
+struct Check : report::CheckReport {
+  std::vector<Finding> findings = {};
+  bool is_comparison = false;
 
   [[nodiscard]] const std::string& TextOf(const Finding& finding) const {
     return finding.text.empty() ? text : finding.text;
@@ -117,6 +105,7 @@ struct Model {
   std::string shard;  // "shard 1 of 4"; empty if the results are complete
 
   [[nodiscard]] int exit() const;
+  [[nodiscard]] std::vector<const report::CheckReport*> reports() const;
 };
 
 // The verdict that stands for the exit code of `diff` or `bench`.
@@ -136,7 +125,9 @@ struct FindingGroup {
 // The passes, in groups that have one specification and rest on the same.
 [[nodiscard]] std::vector<std::vector<const Check*>> GroupPasses(const Model& model);
 
-// "5 checks: 3 conform, 1 violates, 1 inconclusive"
+// "5 checks: " or "5 checks in shard 1 of 4: "
+[[nodiscard]] std::string TallyHeading(const Model& model);
+// "5 checks: 1 violates, 1 is inconclusive, 3 conform"
 [[nodiscard]] std::string TallyText(const Model& model);
 // "specs/Tickets.tla:23"
 [[nodiscard]] std::string LocationText(const Location& location);

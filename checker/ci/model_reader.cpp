@@ -1,14 +1,14 @@
 #include <algorithm>
 #include <iterator>
-#include <memory>
 #include <sstream>
 
 #include "checker/ci/json_fields.h"
 #include "checker/ci/model.h"
 #include "checker/report/json.h"
-#include "checker/report/json/entity_json.h"
+#include "checker/report/json/check_report_json.h"
 #include "checker/report/phrases.h"
 #include "checker/report/text/entity_text.h"
+#include "trace/value/doubt_text.h"
 
 namespace kelpie::ci {
 
@@ -18,7 +18,7 @@ std::string LineField(const Json& object, const char* name) { return trace::Prin
 
 std::string SourceField(const Json& object) { return report::Shorten(report::OneLine(TextField(object, "text")), 80); }
 
-const Rule& RuleOfFailure(const Check& check, bool has_explanation) {
+const Rule& RuleOfFailure(const report::CheckReport& check, bool has_explanation) {
   constexpr int kCheckCount = static_cast<int>(refine::Check::kActionProperty);
   if (check.verdict == refine::Verdict::kInconclusive) return RuleNamed("inconclusive");
   if (check.verdict == refine::Verdict::kEvaluation) return RuleNamed("evaluation-error");
@@ -153,26 +153,22 @@ class ModelReader {
     return locations;
   }
 
-  [[nodiscard]] Finding ReadDoubt(const Json& doubt, const Json& check) const {
-    const std::string code = " [" + LineField(doubt, "code") + (doubt.value("accepted", false) ? "] (accepted)" : "]");
-    const std::string file = TextField(doubt, "file");
-    const std::uint64_t line = CountField(doubt, "line");
-    Locations locations;
-    if (line > 0 && file != "-")
-      locations.push_back(
-          {.kind = Location::Kind::kLog, .file = root_.Locate(file), .line = line, .label = LineField(doubt, "hint")});
-    const std::string place = file.empty() ? "" : (line > 0 ? FileAndLine(file, line) : file) + ": ";
-    return {&RuleNamed("warning"), report::Shorten(place + TextField(doubt, "message"), 1000) + code,
-            WithPrimary(std::move(locations), check)};
-  }
-
-  static void ReadEntityReport(const Json& json, Check& check) {
-    if (!json.contains("entities") || json.at("entities").is_null() || !json.at("entities").at("selected").is_null())
-      return;
-    check.entities = std::make_shared<const report::EntityReport>(report::ReadEntities(json.at("entities")));
-    const std::string limit = json.at("limit").is_null() ? "" : TextField(json.at("limit"), "name");
-    check.do_causes_decide =
-        check.verdict != refine::Verdict::kConforms && report::DoCausesDecide(*check.entities, check.verdict, limit);
+  // `locate` adds the place of a doubt that has no line.
+  void AddDoubts(const auto& locate, Check& check) const {
+    for (trace::Doubt doubt : check.doubts) {
+      Locations locations;
+      if (doubt.place.line > 0 && doubt.place.file != "-") {
+        locations.push_back({.kind = Location::Kind::kLog,
+                             .file = root_.Locate(doubt.place.file),
+                             .line = doubt.place.line,
+                             .label = trace::PrintableLine(doubt.cure)});
+      }
+      doubt.message = report::ShortenLines(doubt.message, 1000);
+      check.findings.push_back({.rule = &RuleNamed(doubt.is_note ? "note" : "warning"),
+                                .message = trace::PrintableLine(doubt.Text()),
+                                .locations = locate(std::move(locations)),
+                                .remedy = trace::RemedyLines({&doubt, 1})});
+    }
   }
 
   void AddCauses(const Json& json, Check& check) const {
@@ -180,8 +176,8 @@ class ModelReader {
       const report::EntityCause& cause = check.entities->causes[i];
       if (cause.is_accepted) continue;
       const Json& example = json.at("entities").at("causes").at(i).at("example").at("check");
-      const Check failure{.verdict = report::VerdictOfCause(cause, check.verdict),
-                          .failed_check = static_cast<int>(CountField(example, "check"))};
+      const report::CheckReport failure{.verdict = report::VerdictOfCause(cause, check.verdict),
+                                        .failed_check = static_cast<int>(CountField(example, "check"))};
       check.findings.push_back({&RuleOfFailure(failure, !ListField(example, "explanations").empty()),
                                 report::CauseSummary(cause), WithPrimary(LocateFailure(example), json),
                                 trace::PrintableLine(cause.title), cause.count, report::CauseText(cause)});
@@ -195,8 +191,9 @@ class ModelReader {
     for (const Json& cause : causes) {
       if (cause.at("proved") == true || cause.at("accepted") == true) continue;
       const Json& example = cause.at("example");
-      const Check failure{.verdict = report::VerdictNamed(TextField(cause, "verdict")).value_or(check.verdict),
-                          .failed_check = static_cast<int>(CountField(example, "check"))};
+      const refine::Verdict own = report::VerdictNamed(TextField(cause, "verdict")).value_or(check.verdict);
+      const report::CheckReport failure{.verdict = report::VerdictOfCause({.verdict = own}, check.verdict),
+                                        .failed_check = static_cast<int>(CountField(example, "check"))};
       Finding finding{&RuleOfFailure(failure, true), "", WithPrimary(LocateFailure(example), json)};
       finding.message = LineField(cause, "summary") + "; found after the first failure, and not proved";
       finding.cause = LineField(cause, "title");
@@ -207,25 +204,13 @@ class ModelReader {
   }
 
   [[nodiscard]] Check ReadCheck(const Json& json) const {
-    const std::optional<refine::Verdict> verdict = report::VerdictNamed(TextField(json, "verdict"));
-    if (!verdict) throw MalformedResult("`" + TextField(json, "verdict") + "` is not a verdict");
-    Check check{.name = LineField(json, "name"),
-                .trace = LineField(json, "trace"),
-                .spec = LineField(json, "spec"),
-                .verdict = *verdict,
-                .failed_check = static_cast<int>(CountField(json, "check")),
-                .event_count = CountField(json, "events"),
-                .seconds = json.at("seconds").get<double>()};
-    trace::AppendForTerminal(TextField(json, "text"), false, check.text);
-    if (!check.text.ends_with('\n')) check.text += '\n';
-    if (const Json basis = json.value("basis", Json()); !basis.is_null()) {
-      for (const Json& line : ListField(basis, "text"))
-        check.basis.push_back(trace::PrintableLine(line.get<std::string>()));
-    }
-    ReadEntityReport(json, check);
+    if (!report::VerdictNamed(TextField(json, "verdict")))
+      throw MalformedResult("`" + TextField(json, "verdict") + "` is not a verdict");
+    Check check{report::ReadCheckReport(json)};
+    check.event_count = CountField(json, "events");
     if (check.verdict != refine::Verdict::kConforms) {
       if (!json.at("replay").is_null()) check.text += "  replay: " + LineField(json, "replay") + "\n";
-      const Rule& rule = json.value("expects_violation", false)
+      const Rule& rule = check.expects_violation && check.verdict == refine::Verdict::kViolates
                              ? RuleNamed("violation/expected")
                              : RuleOfFailure(check, !ListField(json, "explanations").empty());
       if (!check.do_causes_decide)
@@ -233,8 +218,6 @@ class ModelReader {
       if (check.entities) AddCauses(json, check);
       AddDivergences(json, check);
     }
-    // A stored result has the causes between its heading and the counts of the whole log.
-    if (check.entities) check.counts_text = check.text.substr(check.text.rfind("\n  checked ") + 1);
     for (const Json& diagnostic : ListField(json, "diagnostics")) {
       // A result of an earlier release has its doubts only here, under this code.
       if (diagnostic.at("severity") != "warning" || (diagnostic.at("code") == "warning" && json.contains("doubts")))
@@ -244,24 +227,28 @@ class ModelReader {
       check.findings.push_back({&RuleNamed("warning"), report::Shorten(TextField(diagnostic, "message"), 1000),
                                 WithPrimary(std::move(locations), json)});
     }
-    for (const Json& doubt : json.value("doubts", Json::array())) check.findings.push_back(ReadDoubt(doubt, json));
+    AddDoubts([&](Locations locations) { return WithPrimary(std::move(locations), json); }, check);
     return check;
   }
 
   [[nodiscard]] Check ReadComparison(const Json& json) const {
     constexpr std::size_t kBasisLinesMax = 12;
-    Check check{.name = LineField(json, "name"),
-                .trace = LineField(json, "file"),
-                .spec = LineField(json, "verb"),
-                .verdict = VerdictOfExit(CountField(json, "exit"))};
+    Check check{{.name = LineField(json, "name"),
+                 .trace = LineField(json, "file"),
+                 .spec = LineField(json, "verb"),
+                 .verdict = VerdictOfExit(CountField(json, "exit")),
+                 .headline = LineField(json, "summary"),
+                 .doubts = report::ReadDoubts(json)}};
+    check.is_comparison = true;
+    const Locations whole_file = {{.kind = Location::Kind::kWholeFile, .file = root_.Locate(TextField(json, "file"))}};
     trace::AppendForTerminal(TextField(json, "text"), false, check.text);
     if (!check.text.ends_with('\n')) check.text += '\n';
     if (check.verdict != refine::Verdict::kConforms) {
       const bool is_regression = check.verdict == refine::Verdict::kViolates;
-      check.findings.push_back({is_regression ? &RuleNamed("regression") : &RuleOfFailure(check, false),
-                                LineField(json, "summary"),
-                                {{.kind = Location::Kind::kWholeFile, .file = root_.Locate(TextField(json, "file"))}}});
+      check.findings.push_back(
+          {is_regression ? &RuleNamed("regression") : &RuleOfFailure(check, false), check.headline, whole_file});
     }
+    AddDoubts([&](const Locations& locations) { return locations.empty() ? whole_file : locations; }, check);
     std::istringstream lines(check.text);
     for (std::string line; check.basis.size() < kBasisLinesMax && std::getline(lines >> std::ws, line);)
       check.basis.push_back(report::OneLine(line));

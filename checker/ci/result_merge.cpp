@@ -9,8 +9,10 @@
 #include "checker/ci/glob.h"
 #include "checker/ci/input_file.h"
 #include "checker/ci/model.h"
+#include "checker/ci/saved_doubts.h"
 #include "checker/ci/shard_merge.h"
 #include "checker/report/json.h"
+#include "checker/report/json/check_report_json.h"
 #include "checker/report/phrases.h"
 #include "trace/value/doubt_kind.h"
 
@@ -103,6 +105,27 @@ ResultOrigin OriginOf(const std::string& file, const std::string& verb, const Js
   return origin;
 }
 
+std::string MergedDocument(const Json& checks, const Json& unseen, const Json& exercised, const Json& comparisons) {
+  Json root = report::JoinChecks(checks, unseen, exercised, nullptr);
+  if (comparisons.empty()) return report::JsonDocument(root);
+  std::vector<int> exits = {checks.empty() ? 0 : root.at("exit").get<int>()};
+  for (const Json& one : comparisons) exits.push_back(report::ExitOf(VerdictOfExit(CountField(one, "exit"))));
+  const int exit = report::WorstExit(exits);
+  if (root.at("exit") != exit) root["verdict"] = refine::NameOf(VerdictOfExit(static_cast<std::uint64_t>(exit)));
+  root["exit"] = exit;
+  root["comparisons"] = comparisons;
+  return report::JsonDocument(root);
+}
+
+// The doubts of a log that is split by entity are weighed when its shards are joined.
+void AcceptInSplitLogs(const std::vector<std::string>& codes, Json& shard) {
+  for (Json& check : shard.at("checks")) {
+    const Json::json_pointer accepted("/entities/shard/accepted_doubts");
+    if (!check.contains(accepted)) continue;
+    for (const std::string& code : codes) check.at(accepted).push_back(code);
+  }
+}
+
 // NOLINTNEXTLINE(bugprone-exception-escape): clang-tidy takes the default constructor of Json for one that throws
 class ResultMerger {
  public:
@@ -113,7 +136,9 @@ class ResultMerger {
       current_file = file;
       Expected<Json> result = ReadResult(file);
       if (!result) return tl::make_unexpected(result.error());
-      (result->value("shard", Json()).is_null() ? others : shards).push_back({file, std::move(*result)});
+      const bool is_shard = !result->value("shard", Json()).is_null();
+      if (is_shard) AcceptInSplitLogs(request.accepted_doubts, *result);
+      (is_shard ? shards : others).push_back({file, std::move(*result)});
     }
     const auto is_check = [](const ResultFile& one) { return one.json.at("format") == kCheckFormat; };
     for (const ResultFile& other : others) {
@@ -137,7 +162,10 @@ class ResultMerger {
       current_file = other.path;
       if (const Expected<void> added = Add(other); !added) return tl::make_unexpected(added.error());
     }
-    return AddGaps(request).map([&] { return MergedResults{Document(), std::move(origins_), failing_doubts_}; });
+    return AddGaps(request).map([&] {
+      return MergedResults{MergedDocument(checks_, unseen_, exercised_, comparisons_), std::move(origins_),
+                           failing_doubts_};
+    });
   }
 
   std::string current_file;
@@ -165,8 +193,8 @@ class ResultMerger {
   }
 
   void AddFailingDoubts(const Json& result) {
-    for (const Json& doubt : result.value("doubts", result.value("warnings", Json::array()))) {
-      if (doubt.is_object() && doubt.value("fails_strict", false)) failing_doubts_.insert(TextField(doubt, "code"));
+    for (const trace::Doubt& doubt : report::ReadDoubts(result)) {
+      if (doubt.prevents_pass(true)) failing_doubts_.insert(doubt.code);
     }
   }
 
@@ -194,7 +222,8 @@ class ResultMerger {
                             {"inputs", result.value("inputs", Json())},
                             {"exit", CountField(result, "exit")},
                             {"summary", TextField(result, "summary")},
-                            {"text", TextField(result, "text")}});
+                            {"text", TextField(result, "text")},
+                            {"doubts", report::ListOf(report::ReadDoubts(result), report::DoubtToJson)}});
   }
 
   [[nodiscard]] Expected<void> AddGaps(const MergeRequest& request) {
@@ -213,18 +242,6 @@ class ResultMerger {
     const Json results = report::CheckTree(gaps);
     for (const Json& gap : ListField(results, "checks")) checks_.push_back(gap);
     return {};
-  }
-
-  [[nodiscard]] std::string Document() const {
-    Json root = report::JoinChecks(checks_, unseen_, exercised_, nullptr);
-    if (comparisons_.empty()) return report::JsonDocument(root);
-    std::vector<int> exits = {checks_.empty() ? 0 : root.at("exit").get<int>()};
-    for (const Json& one : comparisons_) exits.push_back(report::ExitOf(VerdictOfExit(CountField(one, "exit"))));
-    const int exit = report::WorstExit(exits);
-    if (root.at("exit") != exit) root["verdict"] = refine::NameOf(VerdictOfExit(static_cast<std::uint64_t>(exit)));
-    root["exit"] = exit;
-    root["comparisons"] = comparisons_;
-    return report::JsonDocument(root);
   }
 
   Json checks_ = Json::array();
@@ -272,31 +289,20 @@ Expected<MergedResults> MergeResults(const std::vector<std::string>& files, cons
   return Guarded(merger.current_file, [&] { return merger.Merge(files, request); });
 }
 
-std::string WithAcceptedStaleness(const std::string& json, const std::vector<StaleResult>& results) {
-  Json root = Json::parse(json);
-  for (const auto& [origin, message] : results) {
-    trace::Doubt doubt(trace::DoubtKind::kOtherSources, message);
-    doubt.is_accepted = true;
-    const bool is_comparison = origin.verb == "diff" || origin.verb == "bench";
-    Json& result = root.at(is_comparison ? "comparisons" : "checks").at(origin.index);
-    std::string text = TextField(result, "text");
-    const std::string line = "warning: " + doubt.Text() + "\n";
-    if (text.find(line) != std::string::npos) continue;
-    // A summary shows only the first lines of a comparison.
-    result["text"] = is_comparison ? text.insert(0, line) : text.append("  ").append(line);
-    if (is_comparison) continue;
-    result["doubts"].push_back({{"code", std::string(doubt.code)},
-                                {"file", nullptr},
-                                {"line", nullptr},
-                                {"message", message},
-                                {"count", doubt.count},
-                                {"key", nullptr},
-                                {"hint", doubt.cure},
-                                {"fails_strict", false},
-                                {"accepted", true}});
-    if (root.at("checks").size() == 1) root.update({{"text", text}, {"doubts", result.at("doubts")}});
+std::string WithWeighedDoubts(const std::string& json, const std::vector<StaleResult>& stale,
+                              const std::vector<std::string>& accepted_codes) {
+  std::map<std::pair<bool, std::size_t>, trace::Doubts> found;  // by whether it is a comparison, and its index
+  for (const auto& [origin, message] : stale) {
+    found[{origin.verb == "diff" || origin.verb == "bench", origin.index}].push_back(
+        trace::Doubt(trace::DoubtKind::kOtherSources, message).WithCure("run `kelpie " + origin.verb + "` again"));
   }
-  return report::JsonDocument(root);
+  Json root = Json::parse(json);
+  Json comparisons = root.value("comparisons", Json::array());
+  Json& checks = root.at("checks");
+  for (std::size_t i = 0; i < checks.size(); ++i) WeighSavedCheck(found[{false, i}], accepted_codes, checks[i]);
+  for (std::size_t i = 0; i < comparisons.size(); ++i)
+    WeighSavedComparison(found[{true, i}], accepted_codes, comparisons[i]);
+  return MergedDocument(checks, root.at("unseen"), root.at("exercised"), comparisons);
 }
 
 Expected<std::vector<report::TraceCoverage>> ReadTraceCoverage(const std::string& file) {

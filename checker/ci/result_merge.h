@@ -40,6 +40,7 @@ struct MergedResults {
 struct MergeRequest {
   bool requires_coverage = false;  // of all checks, and not only of those whose shards had that option
   std::vector<report::TraceCoverage> base_coverage = {};
+  std::vector<std::string> accepted_doubts = {};  // for the logs whose shards are joined
 };
 
 // Replaces each folder by the files *.json in and below it. A folder without any is an error.
@@ -49,8 +50,10 @@ struct MergeRequest {
 // check without a name excludes every other check. Requires: `files` is not empty.
 [[nodiscard]] Expected<MergedResults> MergeResults(const std::vector<std::string>& files, const MergeRequest& request);
 
-// Adds the accepted doubt `other-sources` to these results. Requires: they and `json` are of one MergedResults.
-[[nodiscard]] std::string WithAcceptedStaleness(const std::string& json, const std::vector<StaleResult>& results);
+// Adds the doubt `other-sources` to the stale results, and lets the doubts that are not accepted remove the verdicts.
+// Requires: `stale` and `json` are of one MergedResults.
+[[nodiscard]] std::string WithWeighedDoubts(const std::string& json, const std::vector<StaleResult>& stale,
+                                            const std::vector<std::string>& accepted_codes);
 
 inline constexpr const char* kOtherBaseError =
     "--base-coverage: the result is of none of these checks and specifications; give that of the same call on the base "

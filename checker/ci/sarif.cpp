@@ -50,12 +50,13 @@ Json SarifLocation(const Location& location) {
   return json;
 }
 
-const char* LevelOf(const Rule& rule) { return rule.is_warning() ? "warning" : "error"; }
+const char* LevelOf(const Rule& rule) { return rule.is_note() ? "note" : rule.is_warning() ? "warning" : "error"; }
 
 Json SarifResult(const Finding& finding, const Check& check) {
   constexpr std::size_t kExplanationBytesMax = 8000;
   const std::string headline = check.trace + ": " + finding.message;
-  Json message{{"text", PlainMessage(headline)}};
+  const std::string remedy = FirstLines(finding.remedy, kExplanationBytesMax);
+  Json message{{"text", PlainMessage(remedy.empty() ? headline : headline + "\n" + remedy)}};
   if (!finding.rule->is_warning()) {
     const std::string explanation = FirstLines(check.TextOf(finding), kExplanationBytesMax);
     message = {{"text", PlainMessage(headline + ".\n\n" + explanation)},
@@ -68,6 +69,11 @@ Json SarifResult(const Finding& finding, const Check& check) {
   }
   Json properties = {{"check", check.name}, {"trace", check.trace}, {"spec", check.spec}};
   if (!finding.cause.empty()) properties["cause"] = finding.cause;
+  // The text of a cause lacks what is about the whole run. Its doubts are results of their own.
+  if (!finding.text.empty()) {
+    properties["caveats"] = FirstLines(check.pending_text + check.hidden_text, kExplanationBytesMax);
+    properties["accepted"] = check.accepted_causes;
+  }
   if (finding.entity_count > 0) properties["entities"] = finding.entity_count;
   return {{"ruleId", finding.rule->id},
           {"ruleIndex", finding.rule - AllRules().data()},
@@ -76,6 +82,16 @@ Json SarifResult(const Finding& finding, const Check& check) {
           {"locations", Json::array({SarifLocation(finding.locations.front())})},
           {"relatedLocations", std::move(related)},
           {"properties", std::move(properties)}};
+}
+
+Json SarifPass(const Check& check) {
+  return {{"check", check.name},
+          {"trace", check.trace},
+          {"spec", check.spec},
+          {"basis", check.basis},
+          {"summary", report::PassLine(check)},
+          {"caveats", report::CaveatLines(check)},
+          {"accepted", check.accepted_causes}};
 }
 
 Json SarifRule(const Rule& rule) {
@@ -118,8 +134,7 @@ std::string Sarif(const Model& model) {
   }
   Json passes = Json::array();
   for (const Check& check : model.checks) {
-    if (check.verdict == refine::Verdict::kConforms && passes.size() < kResultsMax)
-      passes.push_back({{"check", check.name}, {"trace", check.trace}, {"spec", check.spec}, {"basis", check.basis}});
+    if (check.verdict == refine::Verdict::kConforms && passes.size() < kResultsMax) passes.push_back(SarifPass(check));
   }
   const Json run{{"tool", {{"driver", {{"name", "Kelpie"}, {"rules", std::move(rules)}}}}},
                  {"invocations", Json::array({std::move(invocation)})},

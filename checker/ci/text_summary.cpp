@@ -1,6 +1,7 @@
 #include "checker/ci/formats.h"
 #include "checker/report/junit.h"
 #include "checker/report/phrases.h"
+#include "trace/value/doubt_text.h"
 
 namespace kelpie::ci {
 
@@ -31,13 +32,20 @@ std::string CauseLines(const FindingGroup& group) {
 std::string TextSummary(const Model& model) {
   std::string out;
   std::string failures;
+  trace::Doubts advice;  // the checks of a project often have the same
   for (const Check& check : model.checks) {
-    if (check.verdict == refine::Verdict::kConforms) {
+    if (!check.is_pass()) {
+      failures += "\n" + check.text;
+    } else if (check.name.empty() || check.is_comparison) {
       out += check.text;
     } else {
-      failures += "\n" + check.text;
+      out += report::PassLine(check) + "\n";
+      for (const trace::Doubt& doubt : check.doubts) {
+        if (doubt.prevents_pass(true)) trace::AddOnce(doubt, advice);
+      }
     }
   }
+  out += trace::DoubtLines(advice);
   for (const std::string& line : model.unseen) out += line + "\n";
   if (model.coverage) {
     for (const Coverage& coverage : *model.coverage) out += CoverageLines(coverage);
@@ -50,12 +58,7 @@ std::string TextSummary(const Model& model) {
 }
 
 std::string JUnit(const Model& model) {
-  std::vector<report::JUnitCheck> checks;
-  checks.reserve(model.checks.size());
-  for (const Check& c : model.checks)
-    checks.push_back(
-        {c.name, c.trace, c.spec, c.verdict, c.failed_check, c.text, c.seconds, c.entities, c.do_causes_decide});
-  return report::CheckJUnit(checks);
+  return report::CheckJUnit(std::vector<report::CheckReport>(model.checks.begin(), model.checks.end()));
 }
 
 }  // namespace kelpie::ci

@@ -13,7 +13,6 @@
 #include "checker/report/phrases.h"
 #include "trace/cli/strict.h"
 #include "trace/value/accepted_doubts.h"
-#include "trace/value/doubt_kind.h"
 #include "trace/value/text.h"
 
 namespace kelpie::cli {
@@ -48,18 +47,8 @@ ci::Expected<std::vector<std::string>> AcceptedDoubtsOf(const ci::Project& proje
   return codes;
 }
 
-// Fails if a result is stale, unless that doubt is accepted; then it marks the result.
-ci::Expected<void> WeighDoubts(const ci::Freshness& freshness, const std::vector<std::string>& accepted_codes,
-                               ci::MergedResults& merged, std::ostream& err) {
-  if (!freshness.stale.empty()) {
-    const std::string code = trace::DoubtCode(trace::DoubtKind::kOtherSources);
-    const auto& [origin, message] = freshness.stale.front();
-    if (std::ranges::count(accepted_codes, code) == 0) {
-      return ci::InputError(origin.file, message + " [" + code + "]",
-                            "run `kelpie " + origin.verb + "` again, or keep the result with --accept-doubt " + code);
-    }
-    merged.json = ci::WithAcceptedStaleness(merged.json, freshness.stale);
-  }
+void WriteNotesOnResults(const ci::Freshness& freshness, const std::vector<std::string>& accepted_codes,
+                         const ci::MergedResults& merged, std::ostream& err) {
   if (freshness.absent_count > 0) {
     const std::string sources = trace::PrintableLine(trace::JoinedAtMost(freshness.absent_sources, 5));
     err << "note: the results name " << report::Counted(freshness.absent_count, "input")
@@ -71,7 +60,6 @@ ci::Expected<void> WeighDoubts(const ci::Freshness& freshness, const std::vector
     if (std::ranges::count(accepted_codes, code) > 0)
       err << "note: a saved verdict stays as it is; give --accept-doubt " << code << " to the verb that wrote it\n";
   }
-  return {};
 }
 
 }  // namespace
@@ -85,10 +73,11 @@ int RunReport(int argc, const char* const* argv, std::ostream& out, std::ostream
   std::string base_coverage;
   ci::MergeRequest request;
   CiOutputs outputs;
-  trace::options::Command command("kelpie report",
-                                  "Merges the JSON results of check, its shards, drive, diff and bench, and writes "
-                                  "reports. Exit code: the worst of "
-                                  "the results; 3 also if results overlap, are missing or are of other inputs.");
+  trace::options::Command command(
+      "kelpie report",
+      "Merges the JSON results of check, its shards, drive, diff and bench, and writes "
+      "reports. Exit code: the worst of "
+      "the results; 2 if a result is of other inputs, and 3 if results overlap or are missing.");
   command.Add("RESULT", paths, "what --json printed, or a folder with such files *.json in or below it")
       .ValueName("PATH")
       .Required();
@@ -130,6 +119,7 @@ int RunReport(int argc, const char* const* argv, std::ostream& out, std::ostream
     if (!base) return fail(base.error());
     request.base_coverage = std::move(*base);
   }
+  request.accepted_doubts = accepted_codes;
   auto merged = ci::MergeResults(*files, request);
   if (!merged) return fail(merged.error());
 
@@ -155,7 +145,13 @@ int RunReport(int argc, const char* const* argv, std::ostream& out, std::ostream
     const auto nearest = ci::ReadProject(ci::FindProjectFile().value_or(""), ci::ProjectUse::kReports);
     accepted_codes = nearest.and_then(AcceptedDoubtsOf).value_or(std::vector<std::string>());
   }
-  if (const auto weighed = WeighDoubts(freshness, accepted_codes, *merged, err); !weighed) return fail(weighed.error());
+  if (accepted_codes != request.accepted_doubts) {  // only the results tell which project file applies
+    request.accepted_doubts = accepted_codes;
+    merged = ci::MergeResults(*files, request);
+    if (!merged) return fail(merged.error());
+  }
+  WriteNotesOnResults(freshness, accepted_codes, *merged, err);
+  merged->json = ci::WithWeighedDoubts(merged->json, freshness.stale, accepted_codes);
   const auto model = ci::ReadModel(merged->json, outputs.root());
   if (!model) return fail("kelpie report: error: the results are damaged: " + model.error());
   if (outputs.needs_coverage() && !model->coverage)

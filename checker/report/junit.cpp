@@ -65,14 +65,17 @@ CaseResult ResultOf(refine::Verdict verdict) {
   return verdict == refine::Verdict::kViolates ? CaseResult::kFailed : CaseResult::kError;
 }
 
-TestCase TestOfCause(const EntityCause& cause, const TestCase& of_log, refine::Verdict log_verdict) {
-  const refine::Verdict verdict = VerdictOfCause(cause, log_verdict);
+TestCase TestOfCause(const EntityCause& cause, const TestCase& of_log, const CheckReport& log) {
+  const refine::Verdict verdict = VerdictOfCause(cause, log.verdict);
   TestCase one{.class_name = of_log.class_name,
                .name = of_log.name + ": " + trace::PrintableLine(cause.title),
                .result = cause.is_accepted ? CaseResult::kSkipped : ResultOf(verdict),
                .type = refine::NameOf(verdict),
                .message = (cause.is_accepted ? "accepted: " : "") + CauseSummary(cause),
                .text = CauseText(cause)};
+  // The log may have no test case of its own.
+  if (const std::string caveats = CaveatLines(log); log.do_causes_decide && !caveats.empty())
+    one.text += "the whole log:\n" + caveats;
   if (const auto& check = cause.example.check.result.check; check && one.result == CaseResult::kFailed)
     one.type += " check " + std::to_string(static_cast<int>(*check));
   return one;
@@ -138,7 +141,7 @@ std::string CheckJUnit(const std::vector<JUnitCheck>& checks) {
   std::vector<TestCase> tests;
   double seconds = 0;
   for (const JUnitCheck& c : checks) {
-    TestCase one{.class_name = (c.name.empty() ? "" : c.name + ".") + (c.spec.empty() ? "(no spec)" : c.spec),
+    TestCase one{.class_name = (c.name.empty() ? "" : c.name + ".") + (c.spec.empty() ? "(no spec)" : c.spec) + c.instance,
                  .name = c.trace};
     one.result = ResultOf(c.verdict);
     one.type = refine::NameOf(c.verdict);
@@ -149,22 +152,14 @@ std::string CheckJUnit(const std::vector<JUnitCheck>& checks) {
     seconds += c.seconds;
     if (!c.do_causes_decide) tests.push_back(one);
     if (!c.entities) continue;
-    for (const EntityCause& cause : c.entities->causes) tests.push_back(TestOfCause(cause, one, c.verdict));
+    for (const EntityCause& cause : c.entities->causes) tests.push_back(TestOfCause(cause, one, c));
   }
   return Write("kelpie check", tests, seconds);
 }
 
 std::string CheckJUnit(const std::vector<CheckCase>& cases) {
   std::vector<JUnitCheck> checks;
-  for (const CheckCase& c : cases) {
-    const int failed_check = c.result.check ? static_cast<int>(*c.result.check) : 0;
-    checks.push_back({c.name, c.trace, c.result.spec + c.instance_suffix(), c.result.verdict, failed_check,
-                      CheckText(c), c.seconds});
-    if (!IsByEntity(c)) continue;
-    checks.back().entities = c.entities;
-    checks.back().do_causes_decide =
-        DoCausesDecide(*c.entities, c.result.verdict, c.result.limit ? c.result.limit->name : "");
-  }
+  for (const CheckCase& c : cases) checks.emplace_back(ReportOf(c)).text = CheckText(c);
   return CheckJUnit(checks);
 }
 

@@ -11,27 +11,17 @@
 // are those of its cases; a run whose exit is not 0 has a failure or an error.
 #pragma once
 
-#include <memory>
 #include <string>
 #include <vector>
 
+#include "checker/report/check_report.h"
 #include "checker/report/json.h"
 
 namespace kelpie::report {
 
-// What a test case shows of one trace and specification.
-struct JUnitCheck {
-  std::string name;  // of the check in the project file, or empty
-  std::string trace;
-  std::string spec;
-  refine::Verdict verdict = refine::Verdict::kBadInput;
-  int failed_check = 0;  // refine::Check, or 0
-  std::string text;
-  double seconds = 0;
-  std::shared_ptr<const EntityReport> entities = {};  // each of its causes is a test case
-  bool do_causes_decide = false;                      // they replace the test case of the log
-};
+using JUnitCheck = CheckReport;
 
+// Each cause of failing entities is a test case. If the causes decide, they replace the test case of the log.
 [[nodiscard]] std::string CheckJUnit(const std::vector<JUnitCheck>& checks);
 [[nodiscard]] std::string CheckJUnit(const std::vector<CheckCase>& cases);
 [[nodiscard]] std::string ExploreJUnit(const explore::ExploreResult& result, const program::Program& program,

@@ -4,7 +4,7 @@
 #include <array>
 #include <iterator>
 
-#include "checker/report/basis.h"
+#include "checker/report/check_report.h"
 #include "checker/report/divergences.h"
 #include "checker/report/text/entity_text.h"
 #include "checker/report/html/html_entities.h"
@@ -19,12 +19,17 @@ using refine::Verdict;
 
 namespace {
 
-std::string Headline(const CheckCase& c) {
+struct ShownCase {
+  const CheckCase* check;
+  CheckReport report;
+};
+
+std::string Headline(const CheckCase& c, const CheckReport& shown) {
   const refine::CheckResult& r = c.result;
-  if (!c.expectation.empty()) return c.trace + ": " + c.expectation;
-  if (IsByEntity(c)) return EntitiesHeadline(c);
+  if (shown.expects_violation) return c.trace + ": " + shown.headline;
+  if (IsByEntity(c)) return shown.headline;
   switch (r.verdict) {
-    case Verdict::kConforms: return c.trace + (AcceptedTitles(c).empty() ? " " : ": ") + CheckSummary(c);
+    case Verdict::kConforms: return c.trace + (shown.accepted_causes.empty() ? " " : ": ") + shown.headline;
     case Verdict::kViolates: return r.spec + " violated at " + FailedEventText(c);
     case Verdict::kInconclusive: return "Inconclusive about " + r.spec;
     case Verdict::kEvaluation: return r.spec + " cannot be evaluated";
@@ -33,37 +38,18 @@ std::string Headline(const CheckCase& c) {
   return "";
 }
 
-struct VerdictWords {
-  Verdict verdict;
-  const char* of_one;
-  const char* of_several;
-};
-
-// Worst first: what somebody has to look at stands where the eye begins.
-constexpr std::array<VerdictWords, 5> kRankedVerdicts = {{{Verdict::kViolates, " violates", " violate"},
-                                                          {Verdict::kBadInput, " not checked", " not checked"},
-                                                          {Verdict::kEvaluation, " not evaluated", " not evaluated"},
-                                                          {Verdict::kInconclusive, " inconclusive", " inconclusive"},
-                                                          {Verdict::kConforms, " conforms", " conform"}}};
-
-void WriteTally(const std::vector<const CheckCase*>& cases, HtmlWriter& html) {
+void WriteTally(const std::vector<ShownCase>& cases, HtmlPage& html) {
   html.Open("p", "tally");
   if (cases.size() == 1) {
-    html.Text(cases[0]->trace).Close();
+    html.Text(cases[0].check->trace).Close();
     return;
   }
-  bool is_first = true;
-  for (const auto& [verdict, of_one, of_several] : kRankedVerdicts) {
-    const auto count = std::ranges::count(cases, verdict, [](const CheckCase* c) { return c->result.verdict; });
-    if (count == 0) continue;
-    html.Text(is_first ? "" : ", ")
-        .Put("b", ColorOf(verdict), std::to_string(count) + (count == 1 ? of_one : of_several));
-    is_first = false;
-  }
-  html.Text(" of " + std::to_string(cases.size()) + " checks").Close();
+  std::vector<const CheckReport*> reports;
+  for (const ShownCase& one : cases) reports.push_back(&one.report);
+  html.PutTally(reports).Text(" of " + std::to_string(cases.size()) + " checks").Close();
 }
 
-void WriteSummary(const CheckCase& c, HtmlWriter& html) {
+void WriteSummary(const CheckCase& c, const CheckReport& shown, HtmlPage& html) {
   const refine::CheckResult& r = c.result;
   const std::string name = c.name.empty() ? "" : " \u00b7 " + c.name;
   if (!c.expectation.empty()) {
@@ -71,12 +57,11 @@ void WriteSummary(const CheckCase& c, HtmlWriter& html) {
   } else if (IsByEntity(c)) {
     if (const std::string reason = LogReason(c); !reason.empty()) html.Put("p", "reason", reason);
     html.Put("p", "soft", c.trace + name + " \u00b7 " + Counted(r.event_count, "event") + " in " + Seconds(c.seconds));
-    for (const std::string& line : BasisLines(c)) html.Put("p", "soft", line);
+    for (const std::string& line : shown.basis) html.Put("p", "soft", line);
     WriteCauseTable(*c.entities, html);
   } else if (r.verdict == Verdict::kConforms) {
     html.Put("p", "soft", Counted(r.event_count, "event") + " in " + Seconds(c.seconds) + name);
-    for (const std::string& line : BasisLines(c)) html.Put("p", "soft", line);
-    if (!r.warnings.empty()) html.Put("p", "open", Counted(r.warnings.size(), "warning"));
+    for (const std::string& line : shown.basis) html.Put("p", "soft", line);
   } else if (r.verdict == Verdict::kViolates) {
     WriteReason(c, html);
     html.Open("p", "soft");
@@ -87,6 +72,7 @@ void WriteSummary(const CheckCase& c, HtmlWriter& html) {
   } else {
     html.Put("p", "reason", NoVerdictReason(c)).Put("p", "soft", c.trace + name);
   }
+  html.PutCaveatSummary(shown);
 }
 
 void WriteStuckEvents(const CheckCase& c, HtmlWriter& html) {
@@ -96,7 +82,10 @@ void WriteStuckEvents(const CheckCase& c, HtmlWriter& html) {
   html.Close();
 }
 
-void WriteDetails(const CheckCase& c, HtmlPage& html) {
+void WriteDetails(const CheckCase& c, const CheckReport& shown, HtmlPage& html) {
+  const bool is_explained = IsByEntity(c) || (shown.verdict == Verdict::kViolates && !shown.expects_violation);
+  // Otherwise the whole text follows.
+  if (is_explained || shown.is_pass()) html.PutCaveats(shown);
   if (c.run) html.AddExplorer(*c.run);
   if (c.entities && c.entities->selected) {
     const EntityExample& entity = *c.entities->selected;
@@ -106,7 +95,7 @@ void WriteDetails(const CheckCase& c, HtmlPage& html) {
   }
   if (IsByEntity(c)) {
     WriteCauseBoxes(*c.entities, c.result.verdict, html);
-  } else if (c.result.verdict == Verdict::kViolates && c.expectation.empty()) {
+  } else if (is_explained) {
     WriteExplanations(c, html);
     WriteStuckEvents(c, html);
     if (!c.run && !c.around.empty()) WriteStory(c, html);
@@ -121,37 +110,40 @@ void WriteDetails(const CheckCase& c, HtmlPage& html) {
   html.EndBox();
 }
 
-bool IsPlainPass(const CheckCase* c) {
-  return c->result.verdict == Verdict::kConforms && c->expectation.empty() && !IsByEntity(*c) && !c->divergences;
+bool IsPlainPass(const ShownCase& one) {
+  return one.report.is_pass() && !one.report.expects_violation && !IsByEntity(*one.check) && !one.check->divergences;
 }
 
 // A row for each pass, which unfolds. What holds for all of them is said once.
-void WritePasses(const std::vector<const CheckCase*>& passes, HtmlPage& html) {
-  std::vector<std::string> common = BasisLines(*passes.front());
-  for (const CheckCase* c : passes) {
-    const std::vector<std::string> own = BasisLines(*c);
+void WritePasses(const std::vector<ShownCase>& passes, HtmlPage& html) {
+  std::vector<std::string> common = passes.front().report.basis;
+  bool has_caveats = false;
+  for (const ShownCase& pass : passes) {
+    const std::vector<std::string>& own = pass.report.basis;
+    has_caveats = has_caveats || pass.report.has_caveats();
     std::erase_if(common, [&](const std::string& line) { return std::ranges::count(own, line) == 0; });
   }
-  html.Open("section", "passes").Put("h2", "good", Counted(passes.size(), "check") + " conform");
+  html.Open("section", "passes").Put("h2", has_caveats ? "open" : "good", Counted(passes.size(), "check") + " conform");
   for (const std::string& line : common) html.Put("p", "soft", line);
   html.Open("div", "columns");
-  for (const char* title : {"trace", "specification", "events", "actions", "warnings", "time"})
+  for (const char* title : {"trace", "specification", "events", "actions", "caveats", "time"})
     html.Put("span", "", title);
   html.Close();
-  for (const CheckCase* c : passes) {
+  for (const auto& [c, shown] : passes) {
     const refine::CheckResult& r = c->result;
     const auto taken = std::ranges::count_if(r.coverage, [](const auto& one) { return one.second > 0; });
-    html.Open("details", "check conforms").Open("summary", "columns");
+    html.Open("details", shown.has_caveats() ? "check conforms qualified" : "check conforms").Open("summary", "columns");
     html.Put("span", "trace", c->trace + (c->name.empty() ? "" : " \u00b7 " + c->name)).Put("span", "", r.spec);
     html.Put("span", "", std::to_string(r.event_count));
     html.Put("span", "", std::to_string(taken) + " of " + std::to_string(r.coverage.size()));
-    html.Put("span", r.warnings.empty() ? "soft" : "open", std::to_string(r.warnings.size()));
+    html.Put("span", shown.has_caveats() ? "open" : "soft", shown.has_caveats() ? "yes" : "no",
+             {{"title", CaveatSummary(shown)}});
     html.Put("span", "", Seconds(c->seconds));
     html.BeginBody();
-    for (const std::string& line : BasisLines(*c)) {
+    for (const std::string& line : shown.basis) {
       if (std::ranges::count(common, line) == 0) html.Put("p", "soft", line);
     }
-    WriteDetails(*c, html);
+    WriteDetails(*c, shown, html);
   }
   html.Close();
 }
@@ -193,29 +185,32 @@ void WriteExercised(const CheckCase& c, HtmlWriter& html) {
   for (const observe::IgnoredLines& lines : c.ignored)
     ignored.push_back(lines.kind + " (" + std::to_string(lines.count) + ")");
   WriteList("Lines that the mapping ignores:", ignored, html);
-  WriteList("Warnings:", r.warnings, html);
 }
 
 std::string CheckHtml(const std::vector<CheckCase>& cases, const std::string& title) {
-  std::vector<const CheckCase*> sorted;
-  for (const CheckCase& c : cases) sorted.push_back(&c);
-  std::ranges::stable_sort(sorted, {}, [](const CheckCase* c) {
-    return std::ranges::find(kRankedVerdicts, c->result.verdict, &VerdictWords::verdict);
-  });
+  // Worst first: what somebody has to look at stands where the eye begins.
+  constexpr std::array kRanks = {Verdict::kViolates, Verdict::kBadInput, Verdict::kEvaluation, Verdict::kInconclusive,
+                                 Verdict::kConforms};
+  std::vector<ShownCase> sorted;
+  for (const Verdict verdict : kRanks) {
+    for (const CheckCase& c : cases) {
+      if (c.result.verdict == verdict) sorted.push_back({&c, ReportOf(c)});
+    }
+  }
   const auto failing = static_cast<std::size_t>(std::count_if(
       cases.begin(), cases.end(), [](const CheckCase& c) { return c.result.verdict != Verdict::kConforms; }));
   HtmlPage html(title);
   WriteTally(sorted, html);
   constexpr std::size_t kPassBoxesMax = 2;  // more are a table
-  std::vector<const CheckCase*> passes;
+  std::vector<ShownCase> passes;
   std::ranges::copy_if(sorted, std::back_inserter(passes), IsPlainPass);
   const bool has_table = passes.size() > kPassBoxesMax;
-  for (const CheckCase* c : sorted) {
-    if (has_table && IsPlainPass(c)) continue;
-    const bool is_failure = c->result.verdict != Verdict::kConforms;
-    const bool is_open = cases.size() == 1 || (is_failure && failing <= HtmlPage::kOpenBoxesMax);
-    WriteSummary(*c, html.BeginBox(c->result.verdict, Headline(*c), is_open));
-    WriteDetails(*c, html.BeginBody());
+  for (const ShownCase& one : sorted) {
+    if (has_table && IsPlainPass(one)) continue;
+    const auto& [c, shown] = one;
+    const bool is_open = cases.size() == 1 || (!shown.is_pass() && failing <= HtmlPage::kOpenBoxesMax);
+    WriteSummary(*c, shown, html.BeginBox(shown, Headline(*c, shown), is_open));
+    WriteDetails(*c, shown, html.BeginBody());
   }
   if (has_table) WritePasses(passes, html);
   return html.Finish();

@@ -8,6 +8,7 @@
 #include "checker/report/html/html_parts.h"
 #include "checker/report/phrases.h"
 #include "checker/report/text/entity_text.h"
+#include "trace/value/doubt_text.h"
 #include "trace/value/printable.h"
 
 namespace kelpie::report {
@@ -24,7 +25,7 @@ void WriteExampleBox(const EntityCause& cause, refine::Verdict of_log, bool is_o
   if (is_explained && !example.hint.empty()) html.Put("p", "open", "Hint: " + example.hint);
   if (c.run) html.AddExplorer(*c.run);
   if (is_explained) {
-    for (const std::string& warning : c.result.warnings) html.Put("p", "open", "Warning: " + warning);
+    if (!c.result.doubts.empty()) html.Put("pre", "caveats", trace::DoubtLines(c.result.doubts));
     WriteExplanations(c, html);
     WriteStates(c, html);
     if (!c.replay.empty()) html.Put("h3", "", "Run this entity again").Put("pre", "replay", c.replay);
@@ -116,7 +117,6 @@ void WriteCauseBoxes(const EntityReport& report, refine::Verdict of_log, HtmlPag
   const std::vector<const EntityCause*> causes = CausesToExplain(report);
   if (!causes.empty()) html.Put("h3", "", "An example of each cause");
   for (const EntityCause* cause : causes) WriteExampleBox(*cause, of_log, causes.size() == 1, html);
-  if (!report.pending.empty()) html.Put("pre", "", PendingText(report));
 }
 
 }  // namespace kelpie::report

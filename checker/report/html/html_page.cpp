@@ -1,5 +1,6 @@
 #include "checker/report/html/html_page.h"
 
+#include <algorithm>
 #include <utility>
 
 #include "checker/report/html/html_parts.h"
@@ -11,12 +12,18 @@ namespace {
 constexpr std::string_view kLoadingText =
     "Loading the steps of the run. They need JavaScript; if your CI server blocks it, download this page.";
 
+bool IsQualifiedPass(const CheckReport* shown) {
+  return shown->is_pass() && (shown->has_caveats() || !shown->accepted_causes.empty());
+}
+
 }  // namespace
 
 const char* ColorOf(refine::Verdict verdict) {
   if (verdict == refine::Verdict::kConforms) return "good";
   return verdict == refine::Verdict::kViolates ? "bad" : "open";
 }
+
+const char* ColorOf(const CheckReport& shown) { return IsQualifiedPass(&shown) ? "open" : ColorOf(shown.verdict); }
 
 // The comments around CDATA let parsers of both HTML and XML read the script.
 std::string HtmlDocument(std::string_view title, std::string_view more_style, const HtmlWriter& body,
@@ -34,6 +41,33 @@ HtmlPage::HtmlPage(std::string title) : title_(std::move(title)) { Open("main").
 HtmlPage& HtmlPage::BeginBox(refine::Verdict verdict, std::string_view headline, bool is_open) {
   OpenDetails(std::string("check ") + refine::NameOf(verdict), is_open);
   Open("summary").Put("h2", ColorOf(verdict), headline);
+  return *this;
+}
+
+HtmlPage& HtmlPage::BeginBox(const CheckReport& shown, std::string_view headline, bool is_open) {
+  if (!IsQualifiedPass(&shown)) return BeginBox(shown.verdict, headline, is_open);
+  OpenDetails("check conforms qualified", is_open).Open("summary").Put("h2", ColorOf(shown), headline);
+  return *this;
+}
+
+HtmlPage& HtmlPage::PutCaveatSummary(const CheckReport& shown) {
+  if (const std::string text = CaveatSummary(shown); !text.empty())
+    Put("p", shown.has_caveats() ? "open" : "soft", text);
+  return *this;
+}
+
+HtmlPage& HtmlPage::PutCaveats(const CheckReport& shown) {
+  if (const std::string text = CaveatLines(shown); !text.empty()) Put("pre", "caveats", text);
+  return *this;
+}
+
+HtmlPage& HtmlPage::PutTally(std::span<const CheckReport* const> reports) {
+  const bool is_qualified = std::ranges::any_of(reports, IsQualifiedPass);
+  const char* separator = "";
+  for (const auto& [verdict, text] : TallyOf(reports)) {
+    Text(std::exchange(separator, ", "));
+    Put("b", verdict == refine::Verdict::kConforms && is_qualified ? "open" : ColorOf(verdict), text);
+  }
   return *this;
 }
 

@@ -10,10 +10,12 @@
 
 #include <cstddef>
 #include <cstdint>
+#include <span>
 #include <string>
 #include <string_view>
 
 #include "checker/refine/verdict.h"
+#include "checker/report/check_report.h"
 #include "checker/report/html/html_writer.h"
 #include "checker/report/packed_run.h"
 
@@ -21,6 +23,7 @@ namespace kelpie::report {
 
 // The class of the style sheet.
 [[nodiscard]] const char* ColorOf(refine::Verdict verdict);
+[[nodiscard]] const char* ColorOf(const CheckReport& shown);
 
 class HtmlPage : public HtmlWriter {
  public:
@@ -30,6 +33,13 @@ class HtmlPage : public HtmlWriter {
 
   // What follows stays visible when the box is folded, up to BeginBody.
   HtmlPage& BeginBox(refine::Verdict verdict, std::string_view headline, bool is_open);
+  // Only a pass without caveats or accepted causes is green.
+  HtmlPage& BeginBox(const CheckReport& shown, std::string_view headline, bool is_open);
+  // Both write nothing if there are no caveats.
+  HtmlPage& PutCaveatSummary(const CheckReport& shown);
+  HtmlPage& PutCaveats(const CheckReport& shown);
+  // "1 violates, 2 conform", each part in its color.
+  HtmlPage& PutTally(std::span<const CheckReport* const> reports);
   HtmlPage& BeginBody();
   HtmlPage& EndBox();
   // Writes a sentence instead if the page is full. `divergence`: the event at which another run differs, or 0.

@@ -56,11 +56,11 @@ std::string ExploreHtml(const Exploration& explored, const program::Program& pro
                                               : refine::Verdict::kInconclusive;
   const Stuck* const stuck = explored.stuck.get();
   HtmlPage html("Kelpie explore");
-  html.BeginBox(verdict, ExploreHeadline(explored.result, program), true);
+  const CheckReport shown{.verdict = verdict, .doubts = explored.doubts};
+  html.BeginBox(shown, ExploreHeadline(explored.result, program), true);
   if (stuck != nullptr && stuck->has_position()) html.Put("p", "reason", StuckHeadline(*stuck));
   if (stuck != nullptr && stuck->kind != Stuck::Kind::kDisabled) WriteReason(stuck->explained, html);
-  for (const trace::Doubt& doubt : explored.doubts) html.Put("p", "open", "warning: " + doubt.Text());
-  html.BeginBody();
+  html.PutCaveatSummary(shown).BeginBody().PutCaveats(shown);
   if (stuck != nullptr) WriteStuckSections(*stuck, html);
   html.Put("h3", "", "The report as text").Put("pre", "", ExploreText(explored, program, sources));
   return html.EndBox().Finish();

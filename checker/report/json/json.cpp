@@ -7,6 +7,7 @@
 #include "checker/refine/explain/shown_formulas.h"
 #include "checker/report/basis.h"
 #include "checker/report/coverage.h"
+#include "checker/report/json/check_report_json.h"
 #include "checker/report/json/coverage_json.h"
 #include "checker/report/json/entity_json.h"
 #include "checker/report/json/json_value.h"
@@ -183,12 +184,6 @@ Json DiagnosticToJson(const tla::Diagnostic& diagnostic, const tla::SourceMap& s
 
 // "n1/1/7", as `trace cat --from` takes it; null where events have no node.
 Json IdToJson(const trace::EventId& id) { return id.node.empty() ? Json() : Json(trace::ToText(id)); }
-
-std::uint64_t HiddenCount(const refine::CheckResult& r) {
-  std::uint64_t count = r.hidden_unlisted;
-  for (const refine::HiddenUse& use : r.hidden) count += use.count;
-  return count;
-}
 
 Json HiddenUseToJson(const refine::HiddenUse& use) {
   return {{"before", use.before},
@@ -506,19 +501,6 @@ Json BasisToJson(const CheckCase& c) {
               {"order", BasisOfOrderToJson(c.basis.get())}};
 }
 
-Json DoubtToJson(const trace::Doubt& doubt) {
-  return {{"code", doubt.code},
-          {"file", TextOrNull(doubt.place.file)},
-          {"line", doubt.place.line > 0 ? Json(doubt.place.line) : Json(nullptr)},
-          {"message", doubt.CauseText()},
-          {"count", doubt.count},
-          {"key", TextOrNull(doubt.key)},
-          {"class", trace::NameOf(doubt.doubt_class())},
-          {"hint", doubt.cure},
-          {"fails_strict", !doubt.is_note && !doubt.is_accepted},
-          {"accepted", doubt.is_accepted}};
-}
-
 Json InputToJson(const CheckCase& c) {
   if (!c.input) return nullptr;
   const refine::CheckResult& r = c.result;
@@ -599,6 +581,7 @@ Json SlowFormulaToJson(const CheckCase& c) {
 
 Json CheckToJson(const CheckCase& c) {
   const refine::CheckResult& r = c.result;
+  const CheckReport shown = ReportOf(c);
   Json limit = nullptr;
   if (r.limit) limit = Json{{"name", r.limit->name}, {"value", r.limit->value}, {"option", r.limit->option}};
   if (r.limit && !r.limit->cause.empty()) limit["cause"] = r.limit->cause;
@@ -650,7 +633,7 @@ Json CheckToJson(const CheckCase& c) {
       {"basis", BasisToJson(c)},
       {"coverage", r.coverage},
       {"frontier_max", r.frontier_max},
-      {"hidden_steps", HiddenCount(r)},
+      {"hidden_steps", shown.hidden_count},
       {"hidden", ListOf(r.hidden, HiddenUseToJson)},
       {"hidden_unlisted", r.hidden_unlisted},
       {"liveness", ListOf(c.result.liveness, LivenessToJson, c)},
@@ -669,7 +652,8 @@ Json CheckToJson(const CheckCase& c) {
       {"expects_violation", !c.expectation.empty()},
       {"spec_file", TextOrNull(c.spec_file)},
       {"summary", CheckSummary(c)},
-      {"text", StoredCheckText(c)},
+      {"text", shown.text},
+      {"report", CheckReportToJson(shown)},
       {"replay", TextOrNull(c.replay)},
       {"events_reached", ReachedCount(c.result)},
       {"failed_step", c.result.failed_at && c.result.failed_at->part > 0 ? Json(c.result.failed_at->part) : Json()},

@@ -196,7 +196,11 @@ std::string EntitiesText(const CheckCase& c, bool with_time) {
   if (failing_count > explained.size())
     out += "--json has the examples of " + Counted(failing_count - explained.size(), "more cause") + "\n\n";
   if (!explained.empty()) out += "the whole log:\n";
-  return out + PendingText(report) + CountsText(c, explained.empty(), with_time);
+  return out + WholeLogText(c, with_time);
+}
+
+std::string WholeLogText(const CheckCase& c, bool with_time) {
+  return PendingText(*c.entities) + CountsText(c, CausesToExplain(*c.entities).empty(), with_time);
 }
 
 }  // namespace kelpie::report

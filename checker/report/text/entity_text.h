@@ -21,7 +21,7 @@ inline constexpr std::size_t kExamplesShownMax = 10;
 // True if the reports list causes. With --entity they are the ordinary ones.
 [[nodiscard]] inline bool IsByEntity(const CheckCase& c) { return c.entities && !c.entities->selected; }
 
-// The next four require IsByEntity(c).
+// The next five require IsByEntity(c).
 // The verdict and the counts, in one line.
 [[nodiscard]] std::string EntitiesHeadline(const CheckCase& c);
 // Why the log has no verdict. Empty if it has one, or if its causes are the reason.
@@ -29,6 +29,8 @@ inline constexpr std::size_t kExamplesShownMax = 10;
 // Both, with the causes that are not accepted.
 [[nodiscard]] std::string EntitiesSummary(const CheckCase& c);
 [[nodiscard]] std::string EntitiesText(const CheckCase& c, bool with_time);
+// Its end, which is about no single cause.
+[[nodiscard]] std::string WholeLogText(const CheckCase& c, bool with_time);
 
 // True if the verdict of the log is that of its causes, and not of a limit or of --strict.
 [[nodiscard]] bool DoCausesDecide(const EntityReport& report, refine::Verdict verdict, const std::string& limit_name);
@@ -54,6 +56,8 @@ inline constexpr std::size_t kExamplesShownMax = 10;
 // Parts of the ordinary text, which text.cpp defines.
 // Why the check does not conform, without a heading and counts.
 [[nodiscard]] std::string FailureText(const CheckCase& c);
+[[nodiscard]] std::string LivenessText(const CheckCase& c);
+[[nodiscard]] std::string HiddenText(const CheckCase& c);
 // The counts, the basis and the doubts.
 [[nodiscard]] std::string CountsText(const CheckCase& c, bool with_liveness, bool with_time);
 

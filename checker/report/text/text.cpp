@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <cmath>
 #include <map>
+#include <set>
 #include <utility>
 
 #include "checker/liveness/progress.h"
@@ -11,6 +12,7 @@
 #include "checker/refine/explain/abridged_text.h"
 #include "checker/refine/explain/shown_formulas.h"
 #include "checker/report/basis.h"
+#include "checker/report/check_report.h"
 #include "checker/report/divergences.h"
 #include "checker/report/entity_causes.h"
 #include "checker/report/part_name.h"
@@ -249,12 +251,16 @@ void WriteHidden(const CheckCase& c, std::string& out) {
     out += ": " + use.action + "(" + ShownBindings(use.arguments);
     out += use.count > 1 ? ") x" + std::to_string(use.count) + "\n" : ")\n";
   }
+  std::set<std::string> unshown;
+  for (std::size_t i = kShownMax; i < r.hidden.size(); ++i) unshown.insert(r.hidden[i].action);
+  for (std::size_t i = 0; i < r.hidden.size() && i < kShownMax; ++i) unshown.erase(r.hidden[i].action);
+  const std::string others = unshown.empty() ? "" : ", also of " + trace::Joined(unshown);
   if (r.hidden_unlisted > 0) {
     std::uint64_t more = r.hidden_unlisted;
     for (std::size_t i = kShownMax; i < r.hidden.size(); ++i) more += r.hidden[i].count;
-    out += "  and " + std::to_string(more) + " more steps; --json lists as many as --list-hidden says\n";
+    out += "  and " + std::to_string(more) + " more steps" + others + "; --json lists as many as --list-hidden says\n";
   } else if (r.hidden.size() > kShownMax) {
-    out += "  and " + std::to_string(r.hidden.size() - kShownMax) + " more; --json lists all\n";
+    out += "  and " + std::to_string(r.hidden.size() - kShownMax) + " more" + others + "; --json lists all\n";
   }
 }
 
@@ -395,11 +401,7 @@ void WriteCoverage(const CheckCase& c, bool with_time, std::string& out) {
   if (r.assumed_start == "LogInit" && r.verdict == refine::Verdict::kConforms)
     out += "  the first state is assumed: it is the one that LogInit describes\n";
   WriteIgnored(c.ignored, out);
-  if (c.entities && r.hidden.empty() && r.hidden_unlisted > 0) {
-    out += "  " + Counted(r.hidden_unlisted, "hidden step") + " in all entities\n";
-  } else {
-    WriteHidden(c, out);
-  }
+  out += HiddenText(c);
   WriteSensitivity(r, out);
   for (const std::string& name : r.vacuity.trivial_invariants) {
     if (!is_rejected) out += "  note: " + name + " never had a true antecedent; it says nothing about this trace\n";
@@ -584,12 +586,15 @@ std::string VerdictsText(const std::vector<CheckCase>& cases) {
 
 namespace {
 
-std::string PassLine(const CheckCase& c) {
-  const auto doubt_count = std::ranges::count(c.result.doubts, false, &trace::Doubt::is_note);
+// `elsewhere`: the doubts that the violations of the same trace show.
+std::string ShortPassText(const CheckCase& c, const trace::Doubts& elsewhere) {
+  CheckReport shown = ReportOf(c);
+  std::erase_if(shown.doubts, [&](const trace::Doubt& doubt) { return std::ranges::count(elsewhere, doubt) > 0; });
   const std::uint64_t answered = c.result.solver.queries - c.result.solver.unknown;
-  return Heading(c) + CheckSummary(c) +
-         (answered > 0 ? "; Z3 answered " + std::to_string(answered) + (answered == 1 ? " query" : " queries") : "") +
-         (doubt_count > 0 ? "; --json lists " + Counted(static_cast<std::uint64_t>(doubt_count), "warning") : "") + "\n";
+  const std::string line = PassLine(shown) + (answered > 0 ? "; Z3 answered " + std::to_string(answered) +
+                                                                 (answered == 1 ? " query" : " queries") : "");
+  std::erase_if(shown.doubts, [](const trace::Doubt& doubt) { return !doubt.prevents_pass(true); });
+  return line + "\n" + trace::DoubtLines(shown.doubts, "  ");
 }
 
 }  // namespace
@@ -601,12 +606,16 @@ std::string ChecksText(const std::vector<CheckCase>& cases) {
     const auto last = std::find_if(first, cases.end(), [&](const CheckCase& c) { return c.trace != first->trace; });
     const bool is_sorted = last - first > 1 && std::any_of(first, last, violates);
     std::multimap<std::uint64_t, std::string> violations;  // by event
+    trace::Doubts of_violations;
+    for (const CheckCase& c : std::span(first, last)) {
+      if (violates(c)) of_violations.insert(of_violations.end(), c.result.doubts.begin(), c.result.doubts.end());
+    }
     for (; first != last; ++first) {
       if (is_sorted && violates(*first)) {
         violations.emplace(first->result.failed_at ? first->result.failed_at->index : 0, CheckText(*first));
       } else {
         const bool is_plain_pass = first->result.verdict == refine::Verdict::kConforms && !first->divergences;
-        out += is_sorted && is_plain_pass ? PassLine(*first) : CheckText(*first);
+        out += is_sorted && is_plain_pass ? ShortPassText(*first, of_violations) : CheckText(*first);
       }
       out += UnseenText(*first);
     }
@@ -642,6 +651,21 @@ std::string FailureText(const CheckCase& c) {
   if (r.error) out += ErrorText(*r.error, *c.sources);
   if (r.bad_input) WriteBadInput(c, out);
   if (r.explanations.empty() && r.verdict == refine::Verdict::kViolates) WriteLiveness(c, out);
+  return out;
+}
+
+std::string LivenessText(const CheckCase& c) {
+  std::string out;
+  WriteLiveness(c, out);
+  return out;
+}
+
+std::string HiddenText(const CheckCase& c) {
+  const refine::CheckResult& r = c.result;
+  if (c.entities && r.hidden.empty() && r.hidden_unlisted > 0)
+    return "  " + Counted(r.hidden_unlisted, "hidden step") + " in all entities\n";
+  std::string out;
+  WriteHidden(c, out);
   return out;
 }
 

@@ -167,7 +167,7 @@ class ReportTest(GateTest):
         self.run_verb(0, "report", "front.json", "--partial")
         self.assertIn("overlap", self.run_verb(3, "report", "front.json", "back.json", "front.json"))
 
-    def test_a_result_of_other_inputs_is_refused(self):
+    def test_a_result_of_other_inputs_is_no_pass(self):
         for name, text, reason in (("front.log", lines("release ann"), "front.log has changed"),
                                    ("Lock.tla", RELEASED["Lock.tla"], "Lock.tla has changed"),
                                    ("kelpie.toml", PROJECT.replace("[defaults]", "[defaults]\nstrict = true"),
@@ -175,12 +175,12 @@ class ReportTest(GateTest):
                                    ("kelpie.toml", PROJECT.replace('"back"', '"rear"'), "`rear` has no result")):
             before = (self.folder / name).read_text()
             self.write({name: text})
-            self.assertIn(reason, self.run_verb(3, "report", "front.json", "back.json"))
+            self.assertIn(reason, self.run_verb(3 if "no result" in reason else 2, "report", "front.json", "back.json"))
             self.write({name: before})
         (self.folder / "back.log").unlink()
         self.assertIn("1 input that this machine lacks", self.run_verb(0, "report", "front.json", "back.json"))
         self.write({"front2.log": lines("release ann")})
-        self.assertIn("it lacks front2.log", self.run_verb(3, "report", "front.json", "back.json"))
+        self.assertIn("it lacks front2.log", self.run_verb(2, "report", "front.json", "back.json"))
 
     def test_what_a_mapping_extends_is_an_input(self):
         inherited = {"Rules.tla": mapping(log_fields=None)["M.tla"].replace("MODULE M", "MODULE Rules"),
@@ -190,7 +190,7 @@ class ReportTest(GateTest):
         for name, text in inherited.items():
             self.run_verb(0, "report", "all.json")
             self.write({name: text + "\n\\* edited\n"})
-            self.assertIn(name + " has changed", self.run_verb(3, "report", "all.json"))
+            self.assertIn(name + " has changed", self.run_verb(2, "report", "all.json"))
             self.write({name: text})
 
     def assert_stale_only_with(self, files, reason):
@@ -201,7 +201,7 @@ class ReportTest(GateTest):
                 self.assertNotIn("lacks", self.run_verb(0, "report", "all.json", "--save-json", "merged.json"))
                 self.write({name: text + "\n\\* edited\n"})
                 for result in "all.json", "merged.json":
-                    self.assertIn(f"{name} {reason}", self.run_verb(3, "report", result))
+                    self.assertIn(f"{name} {reason}", self.run_verb(2, "report", result))
                 path.unlink() if before is None else path.write_text(before)
 
     def test_a_check_and_a_diff_depend_on_each_path_that_was_searched(self):
@@ -233,7 +233,7 @@ class ReportTest(GateTest):
                 self.write({new: text + "\n\\* edited\n"})
                 self.assertNotIn("note:", self.run_verb(0, "report", "all.json"))
                 (self.folder / old).unlink()
-                self.assertIn(f"other inputs: {new} ", self.run_verb(3, "report", "all.json"))
+                self.assertIn(f"other inputs: {new} ", self.run_verb(2, "report", "all.json"))
                 (self.folder / new).unlink()
                 self.assertIn(f"if you moved or deleted {old},", self.run_verb(0, "report", "all.json"))
                 self.write({old: text})
@@ -250,7 +250,7 @@ class ReportTest(GateTest):
 
     def test_a_named_model_file_makes_only_what_it_inherits_an_input(self):
         self.write({"M.cfg": LOCK["Lock.cfg"], "Own.cfg": LOCK["Lock.cfg"]})
-        for config, exit_code in ("Own.cfg", 0), ("M.cfg", 3):
+        for config, exit_code in ("Own.cfg", 0), ("M.cfg", 2):
             self.write(LOCK, {"kelpie.toml": PROJECT.replace("[defaults]", f'[defaults]\nconfig = "{config}"')})
             self.check(0, "--save-json", "all.json")
             self.write({"Lock.cfg": LOCK["Lock.cfg"] + "\n\\* edited\n"})
@@ -259,7 +259,7 @@ class ReportTest(GateTest):
     def test_a_result_of_other_inputs_can_be_accepted(self):
         self.write({"front.log": lines("release ann")})
         results, mark = ["front.json", "back.json"], "front.log has changed [other-sources] (accepted)"
-        self.assertIn("--accept-doubt other-sources", self.run_verb(3, "report", *results, "--accept-doubt", "cut-off"))
+        self.assertIn("--accept-doubt other-sources", self.run_verb(2, "report", *results, "--accept-doubt", "cut-off"))
         output = self.run_verb(0, "report", *results, "--accept-doubt", "cut-off,other-sources", "--sarif", "r.sarif")
         for text in (output, *((self.folder / name).read_text() for name in ("summary.md", "r.sarif"))):
             self.assertIn(mark, text.replace("\\", ""))
@@ -317,7 +317,7 @@ class ReportTest(GateTest):
                          '(?s)4 checks: 1 violates, 3 conform.*op = "exception".*No path is slower')
         self.assertIn("4 checks: 1 violates", self.run_verb(1, "report", "all.json"))
         self.batch("head")
-        self.assertIn("has changed", self.run_verb(3, "report", *results))
+        self.assertIn("has changed", self.run_verb(2, "report", *results))
         self.assertFalse((self.folder / "started").exists())
 
 
