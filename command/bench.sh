@@ -23,8 +23,10 @@ Options:
   --html FILE           write a page with plots
   --json                print the result as JSON
   --save-json FILE      write that JSON to a file, for `kelpie report`
-  --strict              exit with 2 if a warning could hide a slower path
-  --accept-doubt CODE   let --strict pass with doubts of this code
+  --strict              exit with 2 also for advice; a doubt does so without this option
+  --accept-doubt CODE   give a verdict despite the doubts or the advice with this code
+
+Exit code: 0 no path is slower, 1 one is, 2 inconclusive, 3 bad input.
 TEXT
 }
 

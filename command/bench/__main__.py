@@ -19,7 +19,7 @@ import report
 import trees
 from comparison import Comparison, Row
 from config import Config, HotPath, find_config, read_config
-from doubts import Doubt, check_codes
+from doubts import Doubt, check_codes, refuse_unless_accepted
 from errors import InputError
 from files import OutputFile
 from origin import OriginCheck
@@ -123,6 +123,9 @@ def _compare(config: Config, paths: list[HotPath], repository: trees.Repository,
     if options.against is not None:
         gate.check_rounds(options.rounds, len(paths))
         base = trees.check_out(config, options.against)
+        message = f"no tracked file differs from {base.name}, so the comparison cannot fail"
+        same = [Doubt("same-revision", message)] if base.is_working_tree else []
+        refuse_unless_accepted(same, options.accept_doubt)
         origins = OriginCheck(base, repository)
         _build(config, base)
         head = _built_head(config, options)
@@ -130,10 +133,7 @@ def _compare(config: Config, paths: list[HotPath], repository: trees.Repository,
         comparison = gate.compare_trees(paths, base, head, origins, tolerance, options.rounds)
         comparison.doubts += [Doubt("removed-path", f"{base.name} has the path '{name}', and the working tree has not")
                               for name in _removed(_path_names(base.folder / config.file.name), config, options)]
-        if base.is_working_tree:
-            comparison.doubts.append(Doubt(
-                "same-revision", f"no tracked file differs from {base.name}, so it was compared with itself",
-                "after a push or a merge, use --against HEAD~1"))
+        comparison.doubts += same
         return comparison
     kept = baseline.read_baseline(options.baseline)
     toolchain = baseline.current_toolchain(config)
@@ -174,12 +174,11 @@ def _run_verb() -> int:
     repository = trees.find_repository(config)
     sources = Sources(config, repository)
     comparison = _compare(config, paths, repository, options)
+    refuse_unless_accepted(comparison.doubts, options.accept_doubt)
     if options.json or options.save_json:
         used = frozenset(file for row in comparison.rows if row.head for file in row.head.files)
         comparison.inputs = sources.to_fields(used, filter(None, [options.baseline]))
     comparison.is_strict = options.strict
-    if others := [path.name for path in config.paths if path not in paths]:
-        comparison.doubts.append(Doubt("unselected-path", f"not selected: {', '.join(others)}"))
     comparison.doubts = [dataclasses.replace(doubt, is_accepted=doubt.code in options.accept_doubt)
                          for doubt in comparison.doubts]
     if not options.json:

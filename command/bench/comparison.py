@@ -65,11 +65,11 @@ class Comparison:
         return self.is_baseline and bool(self.rows_with("faster"))
 
     @property
-    def fails_strict(self) -> bool:
-        return self.is_strict and any(doubt.fails_strict for doubt in self.doubts)
+    def is_in_doubt(self) -> bool:
+        return any(doubt.prevents_pass(self.is_strict) for doubt in self.doubts)
 
     @property
     def exit_code(self) -> int:
         if self.rows_with("slower") or self.is_outdated:
             return 1
-        return 2 if self.rows_with("not compared") or self.fails_strict else 0
+        return 2 if self.rows_with("not compared") or self.is_in_doubt else 0

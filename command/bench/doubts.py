@@ -4,15 +4,20 @@ import re
 from dataclasses import dataclass
 from pathlib import Path
 
+from errors import InputError
 
-def _read_kinds() -> dict[str, tuple[bool, str]]:
+REFUSED = ("same-revision", "same-code")  # the comparison cannot fail, so these are bad input
+
+
+def _read_kinds() -> dict[str, tuple[str, str]]:
     installed = Path(__file__).resolve().with_name("doubt_kinds.def")
     table = installed if installed.exists() else installed.parents[2] / "trace/value" / installed.name
-    rows = re.findall(r'^KELPIE_DOUBT\(\w+, "(.+?)", (\w+), \w+, \w+, "(.*)"\)$', table.read_text("utf-8"), re.MULTILINE)
-    return {code: (effect != "kNote", cure) for code, effect, cure in rows}
+    row = r'^KELPIE_DOUBT\(\w+, "(.+?)", k(\w+), \w+, \w+, "(.*)"\)$'
+    rows = re.findall(row, table.read_text("utf-8"), re.MULTILINE)
+    return {code: (its_class.lower(), cure) for code, its_class, cure in rows}
 
 
-KINDS = _read_kinds()  # by code: whether the doubt fails --strict, and its cure
+KINDS = _read_kinds()  # by code: the class, which is "doubt", "advice" or "note", and the cure
 
 
 def check_codes(codes: list[str]) -> str:
@@ -36,16 +41,23 @@ class Doubt:
         return self.own_cure or KINDS[self.code][1]
 
     @property
-    def is_note(self) -> bool:
-        return not KINDS[self.code][0]
+    def its_class(self) -> str:
+        return KINDS[self.code][0]
 
-    @property
-    def fails_strict(self) -> bool:
-        return not self.is_note and not self.is_accepted
+    def prevents_pass(self, is_strict: bool) -> bool:
+        return not self.is_accepted and (self.its_class == "doubt" or (is_strict and self.its_class == "advice"))
 
     def to_text(self) -> str:
         return f"warning: {self.message} [{self.code}]{' (accepted)' if self.is_accepted else ''}"
 
     def to_fields(self) -> dict[str, object]:
         return {"code": self.code, "file": None, "line": None, "message": self.message, "hint": self.cure,
-                "count": 1, "key": None, "fails_strict": self.fails_strict, "accepted": self.is_accepted}
+                "count": 1, "key": None, "class": self.its_class, "fails_strict": self.prevents_pass(True),
+                "accepted": self.is_accepted}
+
+
+def refuse_unless_accepted(doubts: list[Doubt], accepted_codes: list[str]) -> None:
+    refused = [doubt for doubt in doubts if doubt.code in REFUSED and doubt.code not in accepted_codes]
+    if refused:
+        cures = {f"  to resolve {doubt.code}: {doubt.cure}": None for doubt in refused}
+        raise InputError("\n".join([*(f"{doubt.message} [{doubt.code}]" for doubt in refused), *cures]))

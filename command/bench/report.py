@@ -44,7 +44,7 @@ def remarks(comparison: Comparison) -> list[str]:
                          "interpreter and import its standard library")
         lines += [f"{row.name}: {one.name} grew from {one.base:,} to {one.head:,} {one.unit}"
                   for one in row.grown_functions]
-    cures = {f"to resolve {doubt.code}: {doubt.cure}": None for doubt in comparison.doubts if doubt.fails_strict}
+    cures = {f"to resolve {doubt.code}: {doubt.cure}": None for doubt in comparison.doubts if doubt.prevents_pass(True)}
     return [*lines, *(doubt.to_text() for doubt in comparison.doubts), *cures]
 
 
@@ -63,11 +63,14 @@ def summary(comparison: Comparison) -> list[str]:
     if missing:
         lines.append(f"Not compared: {names(missing)}.")
     if not slower:
-        lines.append(f"No {'other ' if missing else ''}path is slower than {limit(comparison.rows)}.")
-    if comparison.fails_strict:
-        codes = ",".join(sorted({doubt.code for doubt in comparison.doubts if not doubt.is_note}))
-        lines.append(f"--strict does not accept the warnings above. To let it pass with them: --accept-doubt {codes}")
-    if comparison.is_baseline and comparison.exit_code != 0:
+        sentence = f"No {'other ' if missing else ''}path is slower than {limit(comparison.rows)}."
+        lines.append(f"Inconclusive: apart from the doubts above, n{sentence[1:]}" if comparison.is_in_doubt
+                     else sentence)
+    if comparison.is_in_doubt and comparison.exit_code == 2:
+        codes = {doubt.code for doubt in comparison.doubts
+                 if doubt.prevents_pass(comparison.is_strict) or doubt.is_accepted}
+        lines.append(f"To get a verdict despite such doubts: --accept-doubt {','.join(sorted(codes))}")
+    if comparison.is_baseline and (slower or faster or missing):
         lines.append("If the change is intended, write the baseline again with --save-baseline and commit it.")
     return lines
 

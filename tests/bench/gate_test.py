@@ -138,7 +138,7 @@ class ProjectTest(Project):
                 ("", "gcc absent.c 2>&1 | cat", ["{build}/sum"], 3, "does not build"),
                 ("", own, ["sh", "-c", "mkfifo \"$1\"; (\"$0\"; echo >\"$1\"; exec 2>&- >&-; read -r _ <\"$1\") & "
                            "read -r _ <\"$1\"; kill -9 $!", "{build}/sum", "{tmp}/ready"], 3, "left no count"),
-                ("strict = true", "", ["true"], 2, "[no-own-code]")):
+                ("", "", ["true"], 2, "to resolve no-own-code: ")):
             with self.subTest(build=build, command=command):
                 self.set_program(900000)
                 self.write("bench.toml", f"{top}\nbuild = {json.dumps(build)}\n"
@@ -173,13 +173,14 @@ class ProjectTest(Project):
 
     def test_the_defaults_of_the_project_file_accept_doubts(self):
         (self.folder / "bench.toml").unlink()
-        table = '[bench]\nrounds = 0\n' + CONFIG.replace("[[path]]", "[[bench.path]]") + "quick = true\n"
-        table += '[[bench.path]]\nname = "slow"\ncommand = ["true"]\n'
-        for value, exit_code, text in (('["unselected-path"]', 0, "[unselected-path] (accepted)"),
+        self.set_program(510000)
+        table = '[bench]\nrounds = 0\n[[bench.path]]\nname = "other"\ncommand = ["true"]\n'
+        for value, exit_code, text in (('["no-own-code"]', 0, "[no-own-code] (accepted)"),
+                                       ('["cut-off"]', 2, "Inconclusive: "),
                                        ('"unselected"', 3, "kelpie.toml:2: no doubt has the code"),
                                        ("1", 3, "kelpie.toml:2: 'accept-doubt' must be")):
             self.write("kelpie.toml", f"[defaults]\naccept-doubt = {value}\n{table}")
-            self.assertIn(text, self.bench(exit_code, "--against", "main", "--quick"))
+            self.assertIn(text, self.bench(exit_code, "--against", "main"))
 
     def test_names_stay_text(self):
         name = '<script>x</script>"\x1b[2J'

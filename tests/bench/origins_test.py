@@ -26,13 +26,23 @@ class OriginsTest(Project):
         self.assertEqual(done.returncode, exit_code, done.stdout + done.stderr)
         return done.stdout + done.stderr
 
-    def test_only_the_revision_itself_is_a_doubt(self):
+    def test_only_the_revision_itself_is_refused(self):
         self.write("README.md", "")
         self.commit("README.md")
-        self.assertRegex(self.bench(2, "--against", "main", *STRICT), r"\[same-revision\]\n.* --against HEAD~1")
+        self.assertRegex(self.bench(3, "--against", "main"), r"\[same-revision\]\n.* --against HEAD~1")
+        self.assertFalse((self.folder / "build").exists())
         self.assertNotIn("warning", self.bench(0, "--against", "HEAD~1", *STRICT))
         self.write("README.md", "more")
         self.assertNotIn("warning", self.bench(0, "--against", "main", *STRICT))
+
+    def test_after_a_push_the_remedy_finds_the_slower_commit(self):
+        self.write("bench.toml", 'against = "main"\nrounds = 0\n' + CONFIG)
+        self.commit()
+        self.set_program(900000)
+        self.commit()
+        [remedy] = re.findall(r"--against \S+", self.bench(3))
+        self.assertIn("Slower than HEAD~1", self.bench(1, *remedy.split()))
+        self.assertIn("[same-revision] (accepted)", self.bench(0, "--accept-doubt", "same-revision"))
 
     def test_a_clone_needs_no_local_branch_and_the_advice_works(self):
         self.git("checkout", "-qb", "change")
@@ -50,7 +60,7 @@ class OriginsTest(Project):
             self.assertIn(f"Slower than {revision.replace('main', 'origin/main')} by",
                           self.bench(1, "--against", revision, *STRICT))
 
-    def test_a_copy_that_both_sides_use_is_a_doubt(self):
+    def test_a_copy_that_both_sides_use_is_refused(self):
         self.write("src/shop/cart.py", LOOP % 10)
         self.write("lib.sh", LOOP % 10)
         self.write("run.sh", '"$@"; true')
@@ -70,14 +80,16 @@ class OriginsTest(Project):
                               (["sh", str(module)], "a copy of src/shop/cart.py")):
             with self.subTest(command=command):
                 self.set_command("sh", "run.sh", *command, build="mkdir -p {build} && touch {build}/sum")
-                self.assertIn(text and f"{text} [same-code]", self.bench(2 * bool(text), "--against", "main", *STRICT))
+                self.assertIn(text and f"{text} [same-code]", self.bench(3 * bool(text), "--against", "main", *STRICT))
         self.bench(0, "--save-baseline", "kept.json")
-        self.assertIn("which differs from src/shop/cart.py", self.bench(2, "--baseline", "kept.json", "--strict"))
+        self.assertIn("which differs from src/shop/cart.py", self.bench(3, "--baseline", "kept.json"))
         module.write_text(LOOP % 10)
         self.bench(0, "--baseline", "kept.json", "--strict", "--tolerance", "50")
 
     def test_defaults_apply_unless_the_table_has_the_key(self):
-        for key, exit_code in (("", 2), ("strict = false", 0), ('accept-doubt = "same-revision"', 0)):
+        self.write("kelpie.toml", '[[bench.path]]\nname = "older"\ncommand = ["true"]\n')
+        self.commit("kelpie.toml")
+        for key, exit_code in (("", 2), ("strict = false", 0), ('accept-doubt = "removed-path"', 0)):
             self.write("kelpie.toml", f'[defaults]\nstrict = true\nspec = "A.tla"\n[bench]\n{key}\n'
                        + CONFIG.replace("[[path]]", "[[bench.path]]"))
             self.bench(exit_code, "--config", "kelpie.toml", "--against", "main", "--rounds", "0")

@@ -110,7 +110,8 @@ class RuntimesTest(Runtime):
         self.set_command("{build}/p", build=BUILD + " -static -s")
         self.write("sum.c", FORKS % (1, ""))
         self.commit()
-        self.assertIn("[uncounted-process]", self.bench(0, "--against", "main", "--rounds", "0"))
+        self.write("sum.c", FORKS % (2, ""))
+        self.assertIn("[uncounted-process]", self.bench(2, "--against", "main", "--rounds", "0"))
 
     def test_an_earlier_baseline_is_compared_as_it_was_counted(self):
         self.set_command("{build}/p", build=BUILD)
