@@ -93,6 +93,11 @@ class Session {
     auto lister = InputLister::Make(sides.front(), adapters_.front().hello(), std::move(*wanted), options_.seed);
     if (!lister) return Blame(0, {.error = std::move(lister.error()), .line = adapters_.front().hello_line()});
     lister_ = std::move(*lister);
+    // A replay chooses no input, and reports each saved one that it may not send.
+    if (!adapters_.front().hello().has_probes && options_.runs_max > 0) {
+      if (auto bad = lister_->AskForProbes())
+        return Blame(0, {.error = std::move(*bad), .line = adapters_.front().hello_line()});
+    }
     Fingerprints fingerprints;
     const bool needs_graph = options_.strategy != Strategy::kRandom && options_.runs_max > 0;
     if (const eval::Status error = needs_graph ? fingerprints.UseSymmetry(lister_->evaluator()) : std::nullopt) {
@@ -237,6 +242,10 @@ class Session {
       c.result.SetDoubts(std::move(doubts));
     } else {
       tally_->Report(result_, c.result);
+      // A repaired system may well refuse a saved input, or take another step for it.
+      for (const InputCounts& counts : result_.inputs) {
+        if (counts.taken == 0 && counts.failed > counts.probes) c.result.AddDoubt(UnusedInputDoubt(counts));
+      }
     }
     ReportSkipped(*replayer, run.conforms, replay, c.result);
     if (!run.conforms && (failures_.empty() || options_.keeps_going))

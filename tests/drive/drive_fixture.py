@@ -78,7 +78,9 @@ class DriveTest(unittest.TestCase):
 
     def adapter(self, inputs, *bodies, probes=(), **fields):
         body = "".join(textwrap.indent(textwrap.dedent(one), "    ") + "\n" for one in bodies)
-        hello = {"format": "kelpie.drive/1", "inputs": inputs, "probes": list(probes), **fields}
+        hello = {"format": "kelpie.drive/1", "inputs": inputs, "probes": list(probes or ()), **fields}
+        if probes is None:
+            del hello["probes"]
         self.write("adapter.py", ADAPTER.format(body=body or "    pass", hello=hello))
 
     def counter(self, first="", probes=()):

@@ -20,7 +20,56 @@ class PassesTest(DriveTest):
     def test_a_missing_output_is_a_doubt(self):
         for condition in "s.n == 3", "True":
             self.counter(f"if action == 'Read' and {condition}: return")
-            self.assertIn("the output v of Read is missing", self.text(2, "--strict"))
+            self.assertIn("the output v of Read is missing", self.text(2))
+
+    def test_an_adapter_says_which_guards_are_probed(self):
+        lacks_guard = "if action == 'Add': s.n += k; return"
+        self.counter(lacks_guard, probes=None)
+        refusal = self.drive(3)["error"]
+        self.assertEqual(refusal["code"], "unprobed-guard")
+        self.assertIn(refusal["expected"], self.text(3))
+        pasted = json.loads("{%s}" % refusal["expected"])
+        self.assertEqual(pasted, {"probes": ["Add", "Reset"]})
+        self.counter(**pasted)
+        self.assertNotIn("not probed", self.text(0))
+        self.counter(lacks_guard, **pasted)
+        self.violation()
+        self.counter(lacks_guard, probes=[])
+        self.drive(0)
+        # A replay asks nothing, and does not pass without its probe.
+        self.counter(lacks_guard, probes=None)
+        self.assertIn("[skipped-input]", self.text(2, "--replay", "out/shrunk.jsonl"))
+
+    def test_only_a_guard_that_can_hold_back_an_input_needs_an_answer(self):
+        for guard, code in ("v = n", 0), ("v \\in 1..n", 3):
+            self.spec(f"EXTENDS Naturals\nVARIABLE n\nInit == n = 0\nUp == n' = 1\nRead(v) == {guard} /\\ n' = n\n"
+                      "Next == Up \\/ \\E v \\in 0..1 : Read(v)")
+            self.adapter({"Up": [], "Read": []}, "s.n |= action == 'Up'",
+                         "if action == 'Read': return {'args': {'v': s.n}}", probes=None)
+            self.drive(code)
+
+    def test_an_input_that_never_takes_effect_is_a_doubt(self):
+        for answer in {"outcome": "failed"}, {"steps": []}:
+            self.counter(f"if action == 'Reset': return {answer}")
+            self.assertRegex(self.text(2), r"(?s)input Reset never took effect.*to resolve unused-input: ")
+            self.drive(0, "--accept-doubt", "unused-input")
+        self.counter("if action == 'Reset' and len(s.history) % 2: return {'outcome': 'failed'}")
+        self.drive(0)
+
+    def test_an_input_that_is_never_enabled_is_advice(self):
+        self.spec(COUNTER.replace("n > 0", "n > 6"))
+        for probes in [], ["Reset"]:
+            self.counter("if action == 'Reset': return REFUSED", probes=probes)
+            self.assertIn("[unsent-input]", self.text(0))
+            self.drive(2, "--strict")
+
+    def test_a_replay_whose_input_fails_has_tested_nothing(self):
+        self.counter("if action == 'Reset': return REFUSED")
+        self.violation()
+        self.counter("if action == 'Reset': return {'outcome': 'failed'}")
+        self.assertIn("[unused-input]", self.text(2, "--replay", "out/shrunk.jsonl"))
+        self.counter()
+        self.text(0, "--replay", "out/shrunk.jsonl")
 
     def test_guards_without_probes_are_named(self):
         self.counter(probes=["Add: n + k"])

@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # An adapter for examples/drive/ring that needs only bash. With --bug, Clear does nothing.
 queue=()
-echo '{"format": "kelpie.drive/1", "inputs": {"Put": ["v"], "Get": [], "Clear": []}}'
+echo '{"format": "kelpie.drive/1", "inputs": {"Put": ["v"], "Get": [], "Clear": []}, "probes": []}'
 while IFS= read -r request; do
   answer='{}'
   case $request in

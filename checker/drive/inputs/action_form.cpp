@@ -91,7 +91,7 @@ void ActionForm::AssignRoles(const program::ExpandedAction& node, bool is_taken)
   }
   for (const program::ExpandedAction& child : node.children) {
     if (IsGuard(node, child)) {
-      guards_[child.written] = ReadsOutput(*child.term);
+      guards_[child.written] = child.term->Is(resolve::Builtin::kEqual) && ReadsOutput(*child.term);
     } else if (child.term->level >= resolve::Level::kAction || node.term->Is(resolve::ExprKind::kAnd)) {
       AssignRoles(child, is_taken);
     }

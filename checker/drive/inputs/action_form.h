@@ -43,7 +43,7 @@ class ActionForm {
   [[nodiscard]] const std::vector<std::size_t>& parameters() const { return parameters_; }
   // The expressions of the marks' terms.
   [[nodiscard]] const std::vector<resolve::ExprId>& marks() const { return marks_; }
-  // Each guard, and whether it reads an output.
+  // Each guard, and whether it is an equation that gives an output, and so forbids no input.
   [[nodiscard]] const std::map<resolve::ExprId, bool>& guards() const { return guards_; }
   // The size of the largest set of an output that is not listed, or 0.
   [[nodiscard]] double output_size() const { return output_size_; }

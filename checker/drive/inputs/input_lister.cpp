@@ -133,7 +133,7 @@ std::optional<observe::BadInput> InputLister::SelectGuards(std::uint32_t action,
     if (text.empty()) kind_of_guard_.try_emplace({action, {}}, kind);
     bool is_found = text.empty();
     std::set<std::string> known;
-    for (const auto& [guard, reads_output] : actions_[action].form().guards()) {
+    for (const auto& [guard, gives_output] : actions_[action].form().guards()) {
       if (!known.insert(TextOf(guard)).first->starts_with(text)) continue;
       is_found = true;
       // A guard that is named counts more than its whole action.
@@ -203,16 +203,37 @@ std::set<std::string> InputLister::OutputsOf(std::uint32_t action) const {
   return names;
 }
 
+std::string InputLister::UnprobedGuardsText(std::uint32_t action) const {
+  std::string text;
+  for (const auto& [guard, gives_output] : actions_[action].form().guards()) {
+    if (gives_output || kind_of_guard_.contains({action, guard})) continue;
+    text.append(text.empty() ? "" : "; ").append(report::Shorten(TextOf(guard), kGuardTextMax));
+  }
+  return text;
+}
+
+std::optional<observe::BadInput> InputLister::AskForProbes() const {
+  std::vector<std::string> guards;
+  std::vector<std::string> names;
+  for (std::uint32_t action = 0; action < actions_.size(); ++action) {
+    const std::string text = UnprobedGuardsText(action);
+    if (text.empty()) continue;
+    guards.push_back(hello_[action].name + " (" + text + ")");
+    names.push_back('"' + hello_[action].name + '"');
+  }
+  if (names.empty()) return std::nullopt;
+  return observe::BadInput{
+      "unprobed-guard", "the first line of the adapter does not say which guards the system must enforce",
+      "guards of " + trace::Joined(guards), R"("probes": [)" + trace::Joined(names) + "]",
+      R"(add that field, and Kelpie also sends inputs that a guard forbids, to which the answer is {"outcome": )"
+      R"("refused"}; leave out each action whose guards are the caller's duty, down to "probes": [])"};
+}
+
 trace::Doubts InputLister::Doubts() const {
   trace::Doubts doubts;
   for (std::uint32_t action = 0; action < actions_.size(); ++action) {
     const std::string& name = hello_[action].name;
-    std::string unprobed;
-    for (const auto& [guard, reads_output] : actions_[action].form().guards()) {
-      if (reads_output || kind_of_guard_.contains({action, guard})) continue;
-      unprobed.append(unprobed.empty() ? "" : "; ").append(report::Shorten(TextOf(guard), kGuardTextMax));
-    }
-    if (!unprobed.empty())
+    if (const std::string unprobed = UnprobedGuardsText(action); !unprobed.empty())
       doubts.emplace_back(trace::DoubtKind::kUnprobedGuard,
                           (name + " was not probed, and sent only where this holds: ").append(unprobed));
     if (actions_[action].has_undecided())

@@ -84,6 +84,8 @@ class InputLister {
   [[nodiscard]] bool IsDrawn(const std::string& action, const std::string& argument) const;
   // The parameters of an input that the system chooses.
   [[nodiscard]] std::set<std::string> OutputsOf(std::uint32_t action) const;
+  // The refusal of an adapter that has no `probes`. Nothing: no guard can hold back an input.
+  [[nodiscard]] std::optional<observe::BadInput> AskForProbes() const;
   // About the inputs that were held back.
   [[nodiscard]] trace::Doubts Doubts() const;
   [[nodiscard]] const InputRef& observe() const { return observe_; }
@@ -94,6 +96,8 @@ class InputLister {
  private:
   InputLister(const driver::SpecSide& side, const Greeting& greeting, WantedGoals wanted, std::uint64_t seed);
   [[nodiscard]] std::string TextOf(resolve::ExprId formula) const;
+  // The guards that are neither probed nor waited for, or an empty text.
+  [[nodiscard]] std::string UnprobedGuardsText(std::uint32_t action) const;
   // Gives the kind to the guards that begin with one of the texts.
   [[nodiscard]] std::optional<observe::BadInput> SelectGuards(std::uint32_t action,
                                                               const std::vector<std::string>& texts, InputKind kind);

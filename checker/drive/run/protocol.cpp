@@ -161,7 +161,7 @@ tl::expected<Greeting, observe::BadInput> ReadGreeting(std::string_view line) {
   const bool is_newer = format.starts_with(std::string(kProtocolName) + ".");
   if (format != kProtocolName && !is_newer)
     return fail("the first line of the adapter does not name this protocol", R"("format": "kelpie.drive/1")");
-  Greeting greeting{.is_extended = is_newer};
+  Greeting greeting{.is_extended = is_newer, .has_probes = !FieldOrUnknown(value, "probes").is_unknown()};
   for (const auto& [name, field] : value.fields()) {
     if (name == "format" || name == "inputs" || name == "probes") continue;
     if (!is_newer) {

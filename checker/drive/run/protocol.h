@@ -41,6 +41,7 @@ struct Greeting {
   std::size_t client_count = 1;
   std::vector<std::string> initial = {};  // the variables whose first values Kelpie chooses
   std::vector<std::string> unknown_fields = {};
+  bool has_probes = false;  // the line has that list, which may be empty
   friend bool operator==(const Greeting&, const Greeting&) = default;
 };
 

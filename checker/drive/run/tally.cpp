@@ -88,4 +88,16 @@ void Tally::Report(DriveResult& result, refine::CheckResult& all) const {
   }
 }
 
+trace::Doubt UnusedInputDoubt(const InputCounts& counts) {
+  const std::string subject = "the input " + counts.action;
+  std::string message = subject + " never took effect: " + std::to_string(counts.sent) + " sent";
+  for (const auto& [count, outcome] : {std::pair(counts.failed, " failed"),
+                                       {counts.refused, " refused"},
+                                       {counts.replaced, " answered with other steps"},
+                                       {counts.unknown, " unknown"}}) {
+    if (count > 0) message.append(", ").append(std::to_string(count)).append(outcome);
+  }
+  return {trace::DoubtKind::kUnusedInput, {}, std::move(message), subject};
+}
+
 }  // namespace kelpie::drive

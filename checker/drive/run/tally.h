@@ -47,4 +47,7 @@ class Tally {
   std::set<std::pair<trace::DoubtKind, std::string>> doubts_;
 };
 
+// Of an input that was sent although no guard forbade it, and that never took effect.
+[[nodiscard]] trace::Doubt UnusedInputDoubt(const InputCounts& counts);
+
 }  // namespace kelpie::drive

@@ -53,10 +53,14 @@ report::CheckCase AddUpRuns(std::deque<Runner>& runners, const Tally& tally, con
     const bool is_output = result.steps.contains(counts.action) && result.steps.at(counts.action) > 0;
     std::vector<std::string>& never_taken = all.result.vacuity.never_taken;
     if (!is_output && std::ranges::count(never_taken, counts.action) == 0) never_taken.push_back(counts.action);
+    if (counts.sent > counts.probes) {
+      all.result.AddDoubt(UnusedInputDoubt(counts));
+      continue;
+    }
     const std::string input = "the input " + counts.action;
-    all.result.AddDoubt({is_output ? trace::DoubtKind::kInputOnlyAsOutput : trace::DoubtKind::kUnusedInput,
+    all.result.AddDoubt({trace::DoubtKind::kUnsentInput,
                          {},
-                         input + (counts.sent == 0 ? " was never sent" : " never took effect") +
+                         input + (counts.sent == 0 ? " was never sent" : " was sent only as a probe") +
                              (is_output ? "; the system took that action only by itself" : ""),
                          input});
   }

@@ -1,6 +1,6 @@
 // The loop of an adapter for `kelpie drive`, with a goroutine for each client of a round. Copy it beside your adapter.
 //
-//	Serve(JSON{"inputs": JSON{"Put": []string{"v"}}, "clients": 3}, apply, nil)
+//	Serve(JSON{"inputs": JSON{"Put": []string{"v"}}, "probes": []string{"Put"}, "clients": 3}, apply, nil)
 package main
 
 import (

@@ -1,7 +1,7 @@
 // The loop of an adapter for `kelpie drive`, with a thread for each client of a round. It needs C++20 and
 // nlohmann/json.
 //
-//   kelpie_drive::Serve(R"({"inputs": {"Put": ["v"]}, "clients": 3})", apply);
+//   kelpie_drive::Serve(R"({"inputs": {"Put": ["v"]}, "probes": ["Put"], "clients": 3})", apply);
 #pragma once
 
 #include <chrono>

@@ -1,7 +1,7 @@
 // The loop of an adapter for `kelpie drive`, with a chain of promises for each client of a round.
 //
 //   const { serve } = require("kelpie/drive");
-//   serve({ inputs: { Put: ["v"] }, clients: 3 }, apply);
+//   serve({ inputs: { Put: ["v"] }, probes: ["Put"], clients: 3 }, apply);
 "use strict";
 const readline = require("readline");
 

@@ -157,7 +157,7 @@ with tempfile.TemporaryDirectory() as folder:
     try:
         nodes.update((name, Node(name, nodes["n1"])) for name in ("n2", "n3"))
         inputs = {"Add": ["n", "id"], "Get": ["n"], "Move": ["n"], "Kill": ["n"], "Pause": ["n"], "Cut": ["n"]}
-        serve({"inputs": inputs, "clients": 3}, apply)
+        serve({"inputs": inputs, "probes": [], "clients": 3}, apply)
     finally:
         for one in nodes.values():
             one.kill()

@@ -65,7 +65,8 @@ def react(node: Replica, action: str, sender: str) -> Iterator[Step]:
         yield step("Commit", n=n, i=new_commit)
 
 
-print(json.dumps({"format": "kelpie.drive/1", "inputs": {
+# No probes: the guards describe the timers and the network, which this adapter plays.
+print(json.dumps({"format": "kelpie.drive/1", "probes": [], "inputs": {
     "Timeout": ["n"], "Heartbeat": ["n"], "Submit": ["n"], "Deliver": ["a", "b"], "Disconnect": ["a", "b"]}}),
     flush=True)
 for request in map(json.loads, sys.stdin):

@@ -46,7 +46,7 @@ with tempfile.TemporaryDirectory() as folder, subprocess.Popen(
             time.sleep(0.01)
         connection = redis.UnixDomainSocketConnection(f"{folder}/socket", decode_responses=True)
         call("PING")
-        print(json.dumps({"format": "kelpie.drive/1", "inputs": inputs}), flush=True)
+        print(json.dumps({"format": "kelpie.drive/1", "inputs": inputs, "probes": []}), flush=True)
         for request in map(json.loads, sys.stdin):
             if request.get("kind") == "init":
                 call("DEL s", "XGROUP CREATE s g 0 MKSTREAM")

@@ -50,7 +50,8 @@ with tempfile.TemporaryDirectory() as folder:
                     ctypes.byref(problem))
     if problem.value:
         sys.exit(problem.value.decode())
-    print(json.dumps({"format": "kelpie.drive/1", "inputs": INPUTS}), flush=True)
+    # No probes: the caller must not use a transaction that it has closed.
+    print(json.dumps({"format": "kelpie.drive/1", "inputs": INPUTS, "probes": []}), flush=True)
     for request in map(json.loads, sys.stdin):
         if request.get("kind") == "init":
             run += 1
