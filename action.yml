@@ -19,7 +19,8 @@ inputs:
   arguments:
     description: >-
       Arguments of the verb, or of `kelpie report` if there are results or several verbs, one on each line; options
-      and their values may share a line. No shell expands them. --accept-doubt goes to each verb.
+      and their values may share a line. No shell expands them. --accept-doubt CODE, without which a doubt
+      fails the step, goes to each verb.
     default: ''
   working-directory:
     description: The folder to run in. Without arguments, Kelpie runs the checks of the nearest kelpie.toml.

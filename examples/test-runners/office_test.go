@@ -24,7 +24,8 @@ func (o *office) reserve(n int) {
 }
 
 // record returns a function that logs an event. Kelpie checks the events when the test ends, and a trace that fails is kept.
-func record(t *testing.T, spec string) func(fields) {
+// The options go to `kelpie check`, such as "--accept-doubt", "CODE".
+func record(t *testing.T, spec string, options ...string) func(fields) {
 	t.Helper()
 	must := func(err error) {
 		if err != nil {
@@ -42,7 +43,8 @@ func record(t *testing.T, spec string) func(fields) {
 	must(err)
 	t.Cleanup(func() {
 		must(trace.Close())
-		report, err := exec.Command("kelpie", "check", trace.Name(), "--spec", spec, "--strict").CombinedOutput()
+		words := append([]string{"check", trace.Name(), "--spec", spec}, options...)
+		report, err := exec.Command("kelpie", words...).CombinedOutput()
 		if err != nil {
 			t.Fatalf("kelpie check: %v\n%s", err, report)
 		}
@@ -56,7 +58,7 @@ func record(t *testing.T, spec string) func(fields) {
 }
 
 func TestOffice(t *testing.T) {
-	o := office{free: 5, emit: record(t, "specs/Seats.tla")}
+	o := office{free: 5, emit: record(t, "specs/Seats.tla", "--strict")}
 	for _, n := range []int{2, 2, 2, 1} {
 		o.reserve(n)
 	}

@@ -1,6 +1,6 @@
 """Runs `kelpie check` from a test.
 
-    check("run-7", "--spec", "Seats.tla", "--strict")
+    check("run-7", "--spec", "Seats.tla", "--accept-doubt", "open-obligation")
 """
 from __future__ import annotations
 

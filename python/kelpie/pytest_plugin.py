@@ -22,6 +22,7 @@ from _pytest import runner
 from .checker import CheckFailed, check
 from .recorder import Recorder
 
+_VIOLATION_EXIT = 1
 _NO_VERDICT_EXIT = 3  # and above
 
 
@@ -49,6 +50,10 @@ class _Recording:
                              for mark in self.item.iter_markers("kelpie")]
         except Exception as failure:  # a mock of the test may raise anything
             self._failure = failure
+
+    @property
+    def has_violation(self) -> bool:
+        return isinstance(self._failure, CheckFailed) and self._failure.exit_code == _VIOLATION_EXIT
 
     def conclude(self) -> None:
         """Raises the failure of the check. Requires: all teardown is over."""
@@ -123,34 +128,46 @@ def pytest_runtest_logreport(report: pytest.TestReport) -> None:
             recording.call_report = None
 
 
-def _finish(recording: _Recording, teardown: pytest.CallInfo[None]) -> None:
+def _expect_only_a_violation(recording: _Recording, report: pytest.TestReport) -> None:
+    """The mark xfail stands for a known violation, which a check without a verdict has not shown."""
+    if hasattr(report, "wasxfail") and not recording.has_violation:
+        del report.wasxfail
+        report.outcome = "failed"
+
+
+def _finish(recording: _Recording, teardown: pytest.CallInfo[None]) -> bool:
+    """Returns whether the failure of the check has become that of the teardown."""
     item = recording.item
     del _running[item]
     recording.recorder.close()  # a later event would not be checked
     if not recording.has_returned:
-        return
+        return False
     call = runner.CallInfo.from_call(recording.conclude, "call", reraise=KeyboardInterrupt)
     if call.excinfo is None:
-        return
+        return False
     if recording.call_report is not None:
         # Whoever runs the test has the report already, so it changes in place.
         fields = vars(recording.call_report)
         times = {name: fields[name] for name in ("duration", "start", "stop") if name in fields}
         failed = item.ihook.pytest_runtest_makereport(item=item, call=call)
+        _expect_only_a_violation(recording, failed)
         fields.clear()
         fields.update(vars(failed), **times)
     elif teardown.excinfo is None:
         teardown.excinfo = call.excinfo
     else:
         item.add_report_section("teardown", "kelpie", str(call.excinfo.value))
+    return teardown.excinfo is call.excinfo
 
 
 # Unlike the hooks of the teardown, this also runs after a teardown that has raised.
-@pytest.hookimpl(hookwrapper=True)  # type: ignore[misc]
+# It comes first, and so sees the report after the mark xfail has changed it.
+@pytest.hookimpl(hookwrapper=True, tryfirst=True)  # type: ignore[misc]
 def pytest_runtest_makereport(item: pytest.Item, call: pytest.CallInfo[None]) -> Generator[None, Any, None]:
     recording = _running.get(item)
-    if recording is not None and call.when == "teardown":
-        _finish(recording, call)
+    has_failed_check = recording is not None and call.when == "teardown" and _finish(recording, call)
     outcome = yield
+    if recording is not None and has_failed_check:
+        _expect_only_a_violation(recording, outcome.get_result())
     if recording is not None and call.when == "call":
         recording.call_report = outcome.get_result()

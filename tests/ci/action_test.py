@@ -161,6 +161,27 @@ class RunTest(JobTest):
         self.assertIn("the comparison failed", self.job(3, {"verbs": "diff", "arguments": "--only absent"}).log)
         self.assertIn("the input verbs must", self.job(3, {"verbs": "check; true"}).log)
 
+    def test_a_doubt_fails_each_verb_until_it_is_accepted(self):
+        for side in ("base", "head"):
+            for number in range(6):
+                self.write(f"{side}/{number}/a.jsonl", '{"action": "Open"}\n')
+        self.write("base/0/more/a.jsonl", '{"action": "Open"}\n')
+        self.write("Door.tla", "---- MODULE Door ----\nVARIABLE x\nInit == x = 0\nOpen == x' = 1\nShut == x' = 0\n"
+                               "Next == Open \\/ Shut\n====\n")
+        self.write("adapter.sh", """echo '{"format": "kelpie.drive/1", "inputs": {"Open": [], "Shut": []}}'
+            while read -r line; do case $line in *Shut*) echo '{"outcome": "failed"}' ;; *) echo '{}' ;; esac; done""")
+        self.write("kelpie.toml", '[defaults]\nspec = "Door.tla"\n[[check]]\nname = "c"\ntraces = "base/0"\n'
+                                  '[[diff]]\nname = "d"\nbase = "base/*"\nhead = "head/*"\n'
+                                  '[[drive]]\nname = "r"\ncommand = "sh adapter.sh"\nruns = 2\n')
+        for verbs, codes in (("check", "unread-folder"), ("diff", "unread-folder"), ("drive", "unused-input"),
+                             ("check diff drive", "unread-folder,unused-input")):
+            with self.subTest(verbs):
+                job = self.job(2, {"verbs": verbs})
+                for code in codes.split(","):
+                    self.assertIn(f"to resolve {code}: ", job.log)
+                    self.assertIn(f"to resolve {code}: ", job.summary.replace("\\", ""))
+                self.job(0, {"verbs": verbs, "arguments": f"--accept-doubt {codes}"})
+
     def test_no_input_is_read_as_shell_code_or_as_a_workflow_command(self):
         for step in ACTION["runs"]["steps"]:
             self.assertNotIn("${{", step.get("run", ""))

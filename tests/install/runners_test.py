@@ -42,6 +42,17 @@ class ArchiveTest(unittest.TestCase):
         self.edit("Seats.tla", "n <= free", "n < free")
         self.expect(False, command, failed, "Seats violated at event 3", "> n < free")
 
+    def check_doubt(self, command, test_file, passed, failed):
+        self.edit("Seats.tla", "Next ==", "Sells == <>(free < 0)\nNext ==")
+        with (self.project / "specs/Seats.cfg").open("a") as model:
+            model.write("\nPROPERTY Sells\n")
+        path = self.project / test_file
+        text = path.read_text()
+        path.write_text(text.replace('"--strict"', '"--jobs=1"'))
+        self.expect(False, command, failed, "to resolve open-obligation: ")
+        path.write_text(text.replace('"--strict"', '"--accept-doubt", "open-obligation"'))
+        self.expect(True, command, passed)
+
     def edit(self, name, old, new):
         path = self.project / "specs" / name
         path.write_text(path.read_text().replace(old, new))
@@ -53,6 +64,9 @@ class GoTest(ArchiveTest):
     def test_example(self):
         self.check_runner(self.COMMAND, "ok ", "--- FAIL: TestOffice")
 
+    def test_a_doubt_fails_until_it_is_accepted(self):
+        self.check_doubt(self.COMMAND, "office_test.go", "ok ", "--- FAIL: TestOffice")
+
     def test_a_changed_model_file_ends_a_cached_pass(self):
         self.expect(True, self.COMMAND)
         self.expect(True, self.COMMAND, "(cached)")
@@ -63,6 +77,9 @@ class GoTest(ArchiveTest):
 class CargoTest(ArchiveTest):
     def test_example(self):
         self.check_runner(["cargo", "test", "--offline"], "1 passed", "1 failed")
+
+    def test_a_doubt_fails_until_it_is_accepted(self):
+        self.check_doubt(["cargo", "test", "--offline"], "tests/office.rs", "1 passed", "1 failed")
 
 
 class JunitTest(ArchiveTest):
@@ -91,6 +108,27 @@ class PythonTest(ArchiveTest):
 
     def test_example(self):
         self.check_runner(self.PYTEST, "1 passed", "= 1 failed in")
+
+    def test_a_doubt_fails_until_it_is_accepted(self):
+        self.check_doubt(self.PYTEST, "test_office.py", "1 passed", "= 1 failed in")
+
+    def test_only_a_violation_is_an_expected_failure(self):
+        name = self.save("specs/test_known.py", """
+            import pytest
+            pytestmark = [pytest.mark.xfail(strict=True),
+                          pytest.mark.kelpie("--spec", "Seats.tla", "--require-end")]
+
+            def test_violation(kelpie_trace): kelpie_trace.emit("Reserve", [6])
+            def test_bad_inconclusive(kelpie_trace): kelpie_trace.emit("Reserve", [1])
+            def test_bad_input(kelpie_trace): pass
+            """)
+        self.expect(False, [*self.PYTEST, name], "2 failed, 1 xfailed in", "exited with 2", "exited with 3")
+        self.save("conftest.py", """
+            import pytest, _pytest.runner
+            pytest_runtest_protocol = pytest.hookimpl(tryfirst=True)(
+                lambda item, nextitem: _pytest.runner.pytest_runtest_protocol(item, nextitem))
+            """)
+        self.expect(False, [*self.PYTEST, name], "2 errors", "exited with 2", "exited with 3")
 
     def test_a_missing_checker_fails(self):
         self.expect(False, [self.top / "bin/python3", "-m", "pytest"], "kelpie is not on the PATH", PATH=os.curdir)

@@ -19,12 +19,14 @@ impl Office {
     }
 }
 
+/// The options go to `kelpie check`, such as `["--accept-doubt", "CODE"]`.
 #[track_caller]
-fn assert_conforms(trace: &Path, spec: &str) {
+fn assert_conforms(trace: &Path, spec: &str, options: &[&str]) {
     let result = Command::new("kelpie")
         .arg("check")
         .arg(trace)
-        .args(["--spec", spec, "--strict"])
+        .args(["--spec", spec])
+        .args(options)
         .output()
         .expect("kelpie must be on the PATH");
     assert!(
@@ -43,5 +45,5 @@ fn office_conforms() {
     for n in [2, 2, 2, 1] {
         office.reserve(n);
     }
-    assert_conforms(&path, "specs/Seats.tla");
+    assert_conforms(&path, "specs/Seats.tla", &["--strict"]);
 }

@@ -5,6 +5,7 @@ import java.io.IOException;
 import java.io.Writer;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
@@ -29,10 +30,11 @@ class OfficeTest {
     }
   }
 
-  static void assertConforms(Path trace, String spec) throws IOException, InterruptedException {
-    Process kelpie = new ProcessBuilder("kelpie", "check", trace.toString(), "--spec", spec, "--strict")
-        .redirectErrorStream(true)
-        .start();
+  // The options go to `kelpie check`, such as "--accept-doubt", "CODE".
+  static void assertConforms(Path trace, String spec, String... options) throws IOException, InterruptedException {
+    ProcessBuilder builder = new ProcessBuilder("kelpie", "check", trace.toString(), "--spec", spec);
+    builder.command().addAll(List.of(options));
+    Process kelpie = builder.redirectErrorStream(true).start();
     String report = new String(kelpie.getInputStream().readAllBytes(), UTF_8);
     assertEquals(0, kelpie.waitFor(), report + "exit code of kelpie check");
   }
@@ -46,6 +48,6 @@ class OfficeTest {
         office.reserve(n);
       }
     }
-    assertConforms(path, "specs/Seats.tla");
+    assertConforms(path, "specs/Seats.tla", "--strict");
   }
 }
