@@ -28,7 +28,7 @@ DiffArguments::DiffArguments()
     : command_("kelpie diff",
                "Compares two runs as they are written, two runs by their meaning under a specification, two sets of "
                "runs, or the verdicts of two revisions of a specification. Exit code: 0 equal, 1 different, 2 "
-               "inconclusive, 3 bad input.") {
+               "inconclusive, as after a doubt that --accept-doubt does not name, 3 bad input.") {
   command_.BeginGroup("Common options");
   command_.Add("TRACE", traces, "the two runs, each a trace file or folder; with --base-spec, the traces to check")
       .ValueName("PATH");
@@ -82,7 +82,7 @@ void DiffArguments::AddSetOptions() {
       .NonNegative()
       .ShowDefault();
   command_.AddFlag("--same-machine", options.sets.is_same_machine,
-                   "report a shift of all latencies, which is otherwise taken for a slower or faster machine");
+                   "report a shift of all latencies, which otherwise is the doubt slower-machine");
   command_.AddFlag("--fail-faster", options.sets.fails_faster, "count a shorter latency as a finding");
   command_
       .Add("--noise", options.noise,
@@ -172,7 +172,7 @@ std::string DiffArguments::FindUnusedOption() const {
   // By mode: literal, runs, sets, revisions.
   const std::vector<std::pair<std::string_view, std::vector<const char*>>> uses = {
       {"y---", {"--context", "--lookahead", "--any-first-seq", "--buffered-events-max"}},
-      {"yyy-", {"--ignore", "--strict", "--accept-doubt"}},
+      {"yyy-", {"--ignore"}},
       {"-y--", {"--by-meaning", "--no-ids", "--max-reorder", "--eval"}},
       {"-yy-", {"--spec", "--id"}},
       {"-yyy",
@@ -206,6 +206,7 @@ std::string DiffArguments::FillReadOptions() {
   options.check.evaluation.outside.plan = plan;
   options.check.is_sole_user = true;
   options.check.accepted_doubts = literal.accepted_doubts();
+  options.check.is_strict = literal.options().lanes.is_strict;
   options.ignored = literal.options().ignored;
   options.id_names = {id_names_.begin(), id_names_.end()};
   return "";

@@ -11,6 +11,7 @@
 #include "checker/cli/verb_support.h"
 #include "checker/cli/verbs.h"
 #include "checker/diff/number_text.h"
+#include "checker/diff/output/frame.h"
 #include "checker/diff/output/open_json.h"
 #include "checker/diff/output/output.h"
 #include "checker/diff/sets/run_set.h"
@@ -19,7 +20,6 @@
 #include "checker/report/text.h"
 #include "trace/file/json_builder.h"
 #include "trace/io/output_file.h"
-#include "trace/value/accepted_doubts.h"
 
 namespace kelpie::cli {
 
@@ -33,15 +33,6 @@ struct DiffOutput {
   std::string html;
   std::string baseline;
 };
-
-int ExitOfDiff(bool is_equal, const trace::file::ReadWarnings& warnings, const DiffArguments& arguments) {
-  return trace::file::ExitWithWarnings(is_equal ? 0 : 1, warnings, arguments.literal.options().lanes.is_strict);
-}
-
-// Only --strict makes a comparison of runs inconclusive.
-std::string StrictAdvice(int exit, const trace::file::ReadWarnings& warnings) {
-  return exit == 2 ? trace::AcceptanceAdvice(warnings, true) + "\n" : "";
-}
 
 tl::unexpected<Error> ErrorOf(diff::Failure failure) {
   failure.text.pop_back();
@@ -69,7 +60,7 @@ Result<std::string> PageOfRuns(const diff::RunComparison& comparison, const Chec
   for (std::size_t side = 0; side < 2; ++side) {
     const std::uint64_t event = diff::DivergingEvent(comparison.specs.front(), side);
     Result<TraceResult> c = CheckForPage(comparison, side, options, 0);
-    if (c && c->run && !comparison.is_equal() && c->run->first_event > std::max<std::uint64_t>(event, 1))
+    if (c && c->run && comparison.has_divergence() && c->run->first_event > std::max<std::uint64_t>(event, 1))
       c = CheckForPage(comparison, side, options, event + kLaterEventsMax);
     if (!c) return tl::unexpected<Error>(c.error());
     runs[side] =
@@ -87,16 +78,14 @@ Result<DiffOutput> OutputOfRuns(const DiffArguments& arguments) {
   if (!comparison) return tl::unexpected<Error>(comparison.error());
   Result<std::string> page = arguments.html.empty() ? std::string() : PageOfRuns(*comparison, arguments.options.check);
   if (!page) return tl::unexpected<Error>(page.error());
-  const int exit = ExitOfDiff(comparison->is_equal(), comparison->warnings, arguments);
-  return DiffOutput{exit, diff::RunsText(*comparison) + StrictAdvice(exit, comparison->warnings),
-                    diff::OpenRunsJson(*comparison, exit), std::move(*page), ""};
+  const int exit = comparison->exit_code();
+  return DiffOutput{exit, diff::RunsText(*comparison), diff::OpenRunsJson(*comparison, exit), std::move(*page), ""};
 }
 
 Result<DiffOutput> OutputOfRevisions(const DiffArguments& arguments) {
   return DiffRevisions(arguments.revisions, arguments.traces, arguments.options)
       .map([&](const diff::RevisionComparison& comparison) {
-        const bool is_known = comparison.CountOf(diff::TraceVerdicts::Change::kUnknown) == 0;
-        const int exit = comparison.changed_count() > 0 ? 1 : is_known ? 0 : 2;
+        const int exit = comparison.exit_code();
         return DiffOutput{exit, diff::RevisionsText(comparison), diff::OpenRevisionsJson(comparison, exit),
                           arguments.html.empty() ? "" : diff::RevisionsHtml(comparison), ""};
       });
@@ -107,16 +96,22 @@ Result<DiffOutput> OutputOfSets(const DiffArguments& arguments) {
                                     ? MakeBaseline(arguments.base, arguments.options, arguments.head.size())
                                     : LoadBaseline(arguments.baseline);
   if (!base) return tl::unexpected<Error>(base.error());
-  const std::string baseline = arguments.saved_baseline.empty() ? "" : ToBaselineFile(*base);
+  // A baseline keeps no doubts, so later comparisons would pass without them.
+  const bool is_strict = arguments.options.check.is_strict;
+  const int base_exit = trace::file::ExitWithWarnings(0, base->warnings, is_strict);
+  const bool is_saved = !arguments.saved_baseline.empty() && base_exit == 0;
+  const std::string baseline = is_saved ? ToBaselineFile(*base) : "";
+  const std::string saved_text =
+      arguments.saved_baseline + (is_saved ? ": the baseline of " + diff::CountText(base->run_count, "run") + "\n"
+                                           : ": not written, because the base is in doubt\n");
   if (arguments.head.empty()) {
-    const std::string text = arguments.saved_baseline + ": the baseline of " + diff::CountText(base->run_count, "run") +
-                             "\n" + trace::file::RenderWarnings(base->warnings);
-    const int exit = ExitOfDiff(true, base->warnings, arguments);
-    return DiffOutput{exit, text + StrictAdvice(exit, base->warnings), diff::OpenSavedJson(*base, exit), "", baseline};
+    return DiffOutput{base_exit, saved_text + diff::NotesText({}, base->warnings, base_exit, is_strict),
+                      diff::OpenSavedJson(*base, base_exit), "", baseline};
   }
+  const bool is_unsaved = !arguments.saved_baseline.empty() && !is_saved;
   return DiffSets(*base, arguments.head, arguments.options).map([&](const diff::SetComparison& comparison) {
-    const int exit = ExitOfDiff(comparison.findings.empty(), comparison.warnings, arguments);
-    return DiffOutput{exit, diff::SetsText(comparison, arguments.top) + StrictAdvice(exit, comparison.warnings),
+    const int exit = comparison.exit_code();
+    return DiffOutput{exit, diff::SetsText(comparison, arguments.top) + (is_unsaved ? saved_text : ""),
                       diff::OpenSetsJson(comparison, exit), arguments.html.empty() ? "" : diff::SetsHtml(comparison),
                       baseline};
   });
@@ -179,7 +174,7 @@ Result<DiffOutput> DiffAndWrite(DiffArguments& arguments) {
   if (!output) return output;
   trace::Status written = arguments.plan->Check();
   if (written.ok() && !html.path().empty()) written = html.Write(output->html);
-  if (written.ok() && !baseline.path().empty()) written = baseline.Write(output->baseline);
+  if (written.ok() && !output->baseline.empty()) written = baseline.Write(output->baseline);
   if (!written.ok()) return ErrorOf(diff::Fail(written.error()).value());
   return output;
 }

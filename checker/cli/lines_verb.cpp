@@ -73,7 +73,7 @@ int RunLines(int argc, const char* const* argv, std::ostream& out, std::ostream&
   trace::options::Command command(
       "kelpie lines",
       "Prints each line of a log as the record `event` of a mapping. With --map it applies LogFields and says what the "
-      "rules make of the line. Exit code: 0 read, 2 a part was not read under --strict, 3 bad input.");
+      "rules make of the line. Exit code: 0 read, 2 the reading is in doubt, 3 bad input.");
   std::string path;
   std::string order;
   bool is_json = false;
@@ -92,7 +92,7 @@ int RunLines(int argc, const char* const* argv, std::ostream& out, std::ostream&
   command.AddFlag("--salvage", options.salvage, "read on after damaged data");
   command.Add("--unpacked-bytes-max", options.unpacked_bytes_max, "maximum content of a gzip or zstd file")
       .ShowDefault();
-  command.AddFlag("--strict", options.is_strict, "exit with 2 if a part of the log was not read");
+  command.AddFlag("--strict", options.is_strict, "exit with 2 also for advice; a doubt does so without this option");
   trace::cli::AddAcceptDoubtOption(command, options.accepted_doubts);
   command.AddFlag("--json", is_json, "print one JSON object for each line");
   command.SetExamples({
@@ -107,9 +107,9 @@ int RunLines(int argc, const char* const* argv, std::ostream& out, std::ostream&
     return static_cast<bool>(out << (is_json ? ListedJson(line) : ListedText(line)));
   });
   out.flush();
-  const int exit = trace::cli::ApplyStrict(listing.error.empty() ? 0 : 3, listing.warnings, options.is_strict,
-                                           options.accepted_doubts, err);
-  err << trace::file::RenderWarnings(listing.warnings) << listing.error;
+  const auto [exit, text] = trace::cli::WeighWarnings(listing.error.empty() ? 0 : 3, listing.warnings,
+                                                      options.is_strict, options.accepted_doubts);
+  err << text << listing.error;
   return exit;
 }
 

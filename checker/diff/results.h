@@ -85,8 +85,12 @@ struct RunComparison {
   std::vector<SpecComparison> specs;  // the earliest divergence first
   std::vector<std::string> notes;
   trace::file::ReadWarnings warnings;
+  bool is_strict = false;  // advice among the warnings counts as a doubt
 
-  [[nodiscard]] bool is_equal() const { return !specs.front().divergence; }
+  [[nodiscard]] bool has_divergence() const { return specs.front().divergence.has_value(); }
+  // 0 equal, 1 different, 2 inconclusive because of a doubt that is not accepted.
+  [[nodiscard]] int exit_code() const;
+  [[nodiscard]] bool is_equal() const { return exit_code() == 0; }
 };
 
 // --- Two sets of runs
@@ -243,6 +247,11 @@ struct SetComparison {
   std::vector<Finding> noisy = {};     // the two batches of the base differ as much
 
   std::vector<std::string> id_fields = {};  // "order in Pay"; their values were not compared
+  bool is_strict = false;
+
+  // As in RunComparison. A comparison without findings may be inconclusive.
+  [[nodiscard]] int exit_code() const;
+  [[nodiscard]] bool is_equal() const { return exit_code() == 0; }
 };
 
 // --- Two revisions of a specification
@@ -279,9 +288,13 @@ struct TraceVerdicts {
 
 struct RevisionComparison {
   std::array<std::string, 2> spec_files;
-  std::vector<TraceVerdicts> traces;  // by the kind of change, then in the given order
-  std::vector<std::string> notes;     // the warnings of the checks
+  std::vector<TraceVerdicts> traces;        // by the kind of change, then in the given order
+  std::vector<std::string> notes;           // the notes of the checks
+  trace::file::ReadWarnings warnings = {};  // their doubts and advice
+  bool is_strict = false;
 
+  // 0 no verdict changes, 1 one does, 2 one is not known.
+  [[nodiscard]] int exit_code() const;
   [[nodiscard]] std::size_t CountOf(TraceVerdicts::Change change) const;
   [[nodiscard]] std::size_t changed_count() const;
 };

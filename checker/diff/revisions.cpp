@@ -10,8 +10,10 @@
 #include "checker/diff/run_input.h"
 #include "checker/driver/trace_check.h"
 #include "checker/os/worker_pool.h"
+#include "checker/refine/verdict_builder.h"
 #include "checker/report/phrases.h"
 #include "trace/file/run.h"
+#include "trace/value/accepted_doubts.h"
 
 namespace kelpie::diff {
 
@@ -39,7 +41,7 @@ Result<CheckOptions> OptionsOfRevision(const std::string& spec_file, CheckOption
 
 struct CheckedTrace {
   TraceVerdicts verdicts;
-  std::vector<std::string> warnings;
+  trace::Doubts doubts;
 };
 
 Result<CheckedTrace> CheckWithBoth(const std::string& trace, std::array<CheckOptions, 2> options,
@@ -52,8 +54,8 @@ Result<CheckedTrace> CheckWithBoth(const std::string& trace, std::array<CheckOpt
   std::array<RevisionVerdict, 2>& sides = checked.verdicts.sides;
   for (std::size_t i = 0; i < 2; ++i) {
     options[i].budget.progress = progress;
-    const report::CheckCase c = std::move(driver::CheckTrace(trace, options[i]).front());
-    const refine::CheckResult& result = c.result;
+    report::CheckCase c = std::move(driver::CheckTrace(trace, options[i]).front());
+    refine::CheckResult& result = c.result;
     if (result.verdict == Verdict::kBadInput || result.verdict == Verdict::kEvaluation) {
       tl::unexpected<Failure> failure = Fail(c);
       failure.value().text += "  revision: " + options[i].specs.front() + "\n";
@@ -63,14 +65,19 @@ Result<CheckedTrace> CheckWithBoth(const std::string& trace, std::array<CheckOpt
       return Fail("no-steps", trace, "the trace has no event for " + options[i].specs.front(),
                   "both revisions need the module name that the events give");
     }
+    trace::AcceptDoubts(options[i].accepted_doubts, result.doubts);
+    result.SetDoubts(result.doubts);
+    refine::VerdictBuilder::WeighDoubts(result, options[i].is_strict, false);
     sides[i] = {.verdict = result.verdict, .event_count = result.event_count + result.ignored_count};
     if (result.verdict == Verdict::kInconclusive) sides[i].limit = report::LimitText(result);
     if (result.verdict == Verdict::kViolates) {
       sides[i].event = result.failed_at;
       sides[i].rejection = RejectionOf(c);
     }
-    for (const std::string& warning : result.warnings)
-      checked.warnings.emplace_back(trace).append(": ").append(warning);
+    for (trace::Doubt& doubt : result.doubts) {
+      if (doubt.place.file.empty()) doubt.place.file = trace;
+      checked.doubts.push_back(std::move(doubt));
+    }
   }
   if (progress != nullptr) progress->set_phase(refine::SearchProgress::Phase::kDone);
   const auto reason = [](const RevisionVerdict& side) {
@@ -97,10 +104,15 @@ std::size_t RevisionComparison::changed_count() const {
   return traces.size() - CountOf(TraceVerdicts::Change::kNone) - CountOf(TraceVerdicts::Change::kUnknown);
 }
 
+int RevisionComparison::exit_code() const {
+  if (changed_count() > 0) return 1;
+  return CountOf(TraceVerdicts::Change::kUnknown) == 0 ? 0 : 2;
+}
+
 Result<RevisionComparison> CompareRevisions(const std::array<std::string, 2>& spec_files,
                                             const std::vector<std::string>& traces, const CheckOptions& options) {
   KELPIE_ASSERT(!traces.empty(), "there is a trace to check");
-  RevisionComparison comparison{.spec_files = spec_files};
+  RevisionComparison comparison{.spec_files = spec_files, .is_strict = options.is_strict};
   std::array<CheckOptions, 2> revisions;
   for (std::size_t i = 0; i < 2; ++i) {
     Result<CheckOptions> own = OptionsOfRevision(spec_files[i], options);
@@ -120,8 +132,13 @@ Result<RevisionComparison> CompareRevisions(const std::array<std::string, 2>& sp
   for (Result<CheckedTrace>& checked : results) {
     if (!checked) return tl::unexpected<Failure>(checked.error());
     comparison.traces.push_back(std::move(checked->verdicts));
-    for (std::string& warning : checked->warnings) {
-      if (warned.insert(warning).second) comparison.notes.push_back(std::move(warning));
+    for (trace::Doubt& doubt : checked->doubts) {
+      if (!warned.insert(doubt.Text()).second) continue;
+      if (doubt.is_note) {
+        comparison.notes.push_back(doubt.Text());
+      } else {
+        comparison.warnings.push_back(std::move(doubt));
+      }
     }
   }
   std::ranges::stable_sort(comparison.traces, {}, &TraceVerdicts::change);

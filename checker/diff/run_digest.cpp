@@ -6,6 +6,10 @@ namespace kelpie::diff {
 
 namespace {
 
+constexpr std::int64_t kSecondNs = 1'000'000'000;
+// The year 2001, even if seconds since 1970 are read as milliseconds.
+constexpr std::int64_t kCalendarNsMin = 1'000'000 * kSecondNs;
+
 // FNV-1a, over bytes and whole numbers.
 struct EventHash {
   std::uint64_t bits = 0xcbf29ce484222325;
@@ -27,9 +31,14 @@ struct EventHash {
 void RunDigest::Add(const trace::file::LocatedEvent& located) {
   const trace::Event& event = located.event;
   if (event.true_ns) return;
-  has_real_time_ = has_real_time_ || event.wall_ns || event.hybrid_ns || located.time || located.stamp_ns;
+  const std::int64_t declared_ns = event.wall_ns.value_or(event.hybrid_ns.value_or(located.time.value_or(0)));
+  if (declared_ns >= kCalendarNsMin || located.stamp_ns) {
+    const std::int64_t ns = located.stamp_ns.value_or(declared_ns);
+    first_ns_ = first_ns_.value_or(ns);
+    has_telling_time_ = has_telling_time_ || ns != *first_ns_ || ns % kSecondNs != 0;
+  }
   EventHash hash;
-  hash.AddNumber(event.wall_ns.value_or(event.hybrid_ns.value_or(located.time.value_or(0))));
+  hash.AddNumber(declared_ns);
   if (event.log) hash.AddText(event.log->prefix);
   for (const trace::Claim& claim : event.claims) {
     hash.AddText(claim.action);

@@ -173,8 +173,9 @@ Result<file::Position> ParsePosition(const std::string& text) {
 int Cat(const ReadOptions& options, std::ostream& out, std::ostream& err) {
   file::ReadWarnings warnings;
   const Status status = CatAll(options, out, warnings);
-  const int exit = ApplyStrict(status.ok() ? kExitOk : kExitBadInput, warnings, options.merge.lanes.is_strict, options.accepted_doubts, err);
-  err << file::RenderWarnings(warnings) << (status.ok() ? "" : status.error().Render());
+  const auto [exit, text] =
+      WeighWarnings(status.ok() ? kExitOk : kExitBadInput, warnings, options.merge.lanes.is_strict, options.accepted_doubts);
+  err << text << (status.ok() ? "" : status.error().Render());
   return exit;
 }
 

@@ -102,8 +102,8 @@ Status MergeAll(const ReadOptions& options, const WriteOptions& write, Copied& c
 
 int Report(std::string_view format, Copied& copied, const ReadOptions& options, const WriteOptions& write,
            std::ostream& out, std::ostream& err) {
-  const int exit = ApplyStrict(kExitOk, copied.warnings, options.merge.lanes.is_strict, options.accepted_doubts, err);
-  err << file::RenderWarnings(copied.warnings);
+  const auto [exit, text] = WeighWarnings(kExitOk, copied.warnings, options.merge.lanes.is_strict, options.accepted_doubts);
+  err << text;
   if (copied.unknown_count != 0) {
     err << copied.unknown_count << " values of states are unknown, since no event gives them; they are written "
         << "{\"#unserializable\":\"unknown\"}\n";

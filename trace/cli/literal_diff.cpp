@@ -5,6 +5,7 @@
 
 #include "trace/cli/commands.h"
 #include "trace/cli/strict.h"
+#include "trace/value/accepted_doubts.h"
 #include "trace/value/doubt_kind.h"
 
 namespace kelpie::trace::cli {
@@ -18,7 +19,7 @@ void LiteralDiff::DeclareShared(options::Command& command) {
         return options_.ignored.Add(name) ? "" : "no such field: " + name + "; one of " + choices;
       });
   command.AddFlag("--strict", options_.lanes.is_strict,
-                  "exit with 2 on a doubt that may hide a difference, such as unread input or rounded times");
+                  "exit with 2 also for advice, such as rounded times; a doubt does so without this option");
   AddAcceptDoubtOption(command, accepted_doubts_);
   command.AddFlag("--json", is_json_, "print the result as one JSON object");
 }
@@ -41,9 +42,11 @@ int LiteralDiff::Run(const std::string& left, const std::string& right, std::ost
   if (!difference.ok()) return FailVerb("kelpie.diff/1", difference.error(), is_json_, out, err);
   if (std::error_code ignored; std::filesystem::equivalent(left, right, ignored))
     difference->warnings.emplace_back(DoubtKind::kSameRuns, Place{.file = right}, "this is the left run again");
-  difference->exit = ApplyStrict(difference->equal ? kExitOk : kExitDiffers, difference->warnings,
-                                 options_.lanes.is_strict, accepted_doubts_, err);
-  out << (is_json_ ? RenderJson(*difference) + "\n" : RenderText(*difference));
+  const bool is_strict = options_.lanes.is_strict;
+  AcceptDoubts(accepted_doubts_, difference->warnings);
+  difference->exit = diff::ExitOfComparison(difference->equal, difference->warnings, is_strict);
+  out << (is_json_ ? RenderJson(*difference) + "\n" : RenderText(*difference)) << std::flush;
+  if (difference->exit == 2) err << AcceptanceAdvice(difference->warnings, is_strict) << "\n";
   return difference->exit;
 }
 

@@ -142,12 +142,12 @@ int Stats(const ReadOptions& options, std::ostream& out, std::ostream& err) {
   });
   if (!read.ok()) return FailVerb(kFormat, read.error(), options.json, out, err);
   file::ReadWarnings warnings = trace->Warnings();
-  const int exit = ApplyStrict(kExitOk, warnings, options.merge.lanes.is_strict, options.accepted_doubts, err);
+  const auto [exit, text] = WeighWarnings(kExitOk, warnings, options.merge.lanes.is_strict, options.accepted_doubts);
   if (options.json) {
     out << StatsJson(totals, *trace, warnings, exit) << "\n";
   } else {
     PrintStats(totals, *trace, out);
-    out << file::RenderWarnings(warnings);
+    out << text;
   }
   return exit;
 }

@@ -1,8 +1,7 @@
 #include "trace/cli/strict.h"
 
-#include <ostream>
-
 #include "trace/value/accepted_doubts.h"
+#include "trace/value/doubt_text.h"
 
 namespace kelpie::trace::cli {
 
@@ -14,12 +13,12 @@ void AddAcceptDoubtOption(options::Command& command, std::vector<std::string>& c
       .Check(CheckDoubtCode);
 }
 
-int ApplyStrict(int exit, file::ReadWarnings& warnings, bool is_strict, const std::vector<std::string>& accepted_codes,
-                std::ostream& advice) {
+WeighedWarnings WeighWarnings(int exit, file::ReadWarnings& warnings, bool is_strict,
+                              const std::vector<std::string>& accepted_codes) {
   AcceptDoubts(accepted_codes, warnings);
-  const int strict_exit = file::ExitWithWarnings(exit, warnings, is_strict);
-  if (strict_exit != exit) advice << AcceptanceAdvice(warnings, is_strict) << "\n";
-  return strict_exit;
+  WeighedWarnings weighed{file::ExitWithWarnings(exit, warnings, is_strict), DoubtLines(warnings)};
+  if (weighed.exit != exit) weighed.text += AcceptanceAdvice(warnings, is_strict) + "\n";
+  return weighed;
 }
 
 }  // namespace kelpie::trace::cli

@@ -1,10 +1,10 @@
-// The option --accept-doubt of all verbs, and what --strict makes of the doubts of a verb that only reads.
+// The option --accept-doubt of all verbs, and what the doubts make of a verb that only reads.
 //
 //   AddAcceptDoubtOption(command, codes);
-//   const int exit = ApplyStrict(0, warnings, is_strict, codes, err);     // before the warnings are printed
+//   const WeighedWarnings weighed = WeighWarnings(0, warnings, is_strict, codes);
+//   err << weighed.text;
 #pragma once
 
-#include <iosfwd>
 #include <string>
 #include <vector>
 
@@ -15,8 +15,13 @@ namespace kelpie::trace::cli {
 
 void AddAcceptDoubtOption(options::Command& command, std::vector<std::string>& codes);
 
-// Marks the accepted warnings, and returns the exit code. If --strict fails, one line on `advice` names the option.
-[[nodiscard]] int ApplyStrict(int exit, file::ReadWarnings& warnings, bool is_strict,
-                              const std::vector<std::string>& accepted_codes, std::ostream& advice);
+struct WeighedWarnings {
+  int exit = 0;
+  std::string text;  // the warnings and their remedies; if they removed the success, also the option that accepts them
+};
+
+// Marks the accepted warnings. `exit`: the exit code without them.
+[[nodiscard]] WeighedWarnings WeighWarnings(int exit, file::ReadWarnings& warnings, bool is_strict,
+                                            const std::vector<std::string>& accepted_codes);
 
 }  // namespace kelpie::trace::cli

@@ -27,7 +27,7 @@ void AddPaths(Command& verb, ReadOptions& options) {
 void AddReading(Command& verb, ReadOptions& options, bool can_salvage) {
   order::LaneOptions& lanes = options.merge.lanes;
   verb.BeginGroup("Reading");
-  verb.AddFlag("--strict", lanes.is_strict, "exit with 2 if a part of a trace or of its folder was not read");
+  verb.AddFlag("--strict", lanes.is_strict, "exit with 2 also for advice; a doubt does so without this option");
   AddAcceptDoubtOption(verb, options.accepted_doubts);
   verb.AddFlag("--any-first-seq", lanes.reader.any_first_seq,
                "let seq begin at any number, for a part of a longer trace");
@@ -96,7 +96,7 @@ int RunTrace(int argc, const char* const* argv, std::ostream& out, std::ostream&
   AddReading(cat, read, true);
 
   Command stats = app.AddSubcommand("stats", "count the events by node, kind, specification and action");
-  Command verify = app.AddSubcommand("verify", "check the structure; exit code 0 intact, 1 damaged, 3 unreadable");
+  Command verify = app.AddSubcommand("verify", "check the structure; exit code 0 intact, 1 damaged, 2 in doubt, 3 unreadable");
   for (Command verb : {stats, verify}) {
     AddPaths(verb, read);
     AddJson(verb, read.json);
@@ -147,7 +147,8 @@ int RunTrace(int argc, const char* const* argv, std::ostream& out, std::ostream&
 
 int RunDiff(int argc, const char* const* argv, std::ostream& out, std::ostream& err) {
   Command app("kelpie diff",
-              "Compares two traces node by node, ignoring timestamps. Exit code: 0 equal, 1 different, 3 bad input.");
+              "Compares two traces node by node, ignoring timestamps. Exit code: 0 equal, 1 different, 2 in doubt, "
+              "3 bad input.");
   std::string left;
   std::string right;
   app.Add("A", left, "a trace file or folder").Required().ValueName("");

@@ -148,7 +148,7 @@ std::string FindingsJson(const RunReport& run) {
   return json.text();
 }
 
-void PrintFindings(const RunReport& run, std::ostream& out, std::ostream& err) {
+void PrintFindings(const RunReport& run, const std::string& warnings_text, std::ostream& out, std::ostream& err) {
   for (const FileReport& file : run.files) {
     out << file.path << ": " << ResultName(file.error ? ExitOf(*file.error) : kExitOk) << ", " << file.event_count
         << " events";
@@ -161,7 +161,7 @@ void PrintFindings(const RunReport& run, std::ostream& out, std::ostream& err) {
           << file.salvaged_count << " events can be read, those that say what is lost included\n";
     }
   }
-  err << file::RenderWarnings(run.warnings);
+  err << warnings_text;
   if (run.error) err << run.error->Render();
   if (run.is_ordered) {
     out << "order: "
@@ -180,11 +180,12 @@ int Verify(const ReadOptions& options, std::ostream& out, std::ostream& err) {
     run.error = std::make_unique<Error>(verified.TakeError());
     run.exit = std::max(run.exit, ExitOf(*run.error));
   }
-  run.exit = ApplyStrict(run.exit, run.warnings, options.merge.lanes.is_strict, options.accepted_doubts, err);
+  const auto [exit, text] = WeighWarnings(run.exit, run.warnings, options.merge.lanes.is_strict, options.accepted_doubts);
+  run.exit = exit;
   if (options.json) {
     out << FindingsJson(run) << "\n";
   } else {
-    PrintFindings(run, out, err);
+    PrintFindings(run, text, out, err);
   }
   return run.exit;
 }

@@ -4,6 +4,7 @@
 
 #include "trace/diff/run_diff.h"
 #include "trace/file/json_builder.h"
+#include "trace/value/doubt_text.h"
 #include "trace/value/event_names.h"
 #include "trace/value/printable.h"
 #include "trace/value/text.h"
@@ -185,8 +186,12 @@ void JsonNode(const NodeDifference& node, file::JsonBuilder& json) {
 
 }  // namespace
 
+const char* ComparisonResultName(int exit) { return exit == 0 ? "equal" : exit == 1 ? "differs" : "inconclusive"; }
+
+std::string HeadlinePrefix(int exit) { return exit == 2 ? "inconclusive: apart from the doubts below, " : ""; }
+
 std::string RenderText(const RunDifference& difference) {
-  std::string out;
+  std::string out = HeadlinePrefix(difference.exit);
   const auto differs = [](const NodeDifference& node) { return node.outcome != NodeOutcome::kEqual; };
   const auto count = std::count_if(difference.nodes.begin(), difference.nodes.end(), differs);
   if (difference.equal) {
@@ -206,14 +211,14 @@ std::string RenderText(const RunDifference& difference) {
     out += "\n";
     AppendNode(node, out);
   }
-  if (!difference.warnings.empty()) out += "\n" + file::RenderWarnings(difference.warnings);
+  if (!difference.warnings.empty()) out += "\n" + DoubtLines(difference.warnings);
   return out;
 }
 
 std::string RenderJson(const RunDifference& difference) {
   file::JsonBuilder json;
   json.Object().Key("format").Text("kelpie.diff/1");
-  json.Key("result").Text(difference.equal ? "equal" : "differs");
+  json.Key("result").Text(ComparisonResultName(difference.exit));
   json.Key("exit").Number(difference.exit);
   JsonFirst(difference, json);
   json.Key("nodes").Array();

@@ -81,7 +81,7 @@ struct RunDifference {
   std::vector<std::string> ignored;  // fields that were left out
   std::vector<std::string> torn;     // files whose last frame or line was cut off
   file::ReadWarnings warnings;       // what was not compared, of both sides
-  int exit = 0;                      // 0 equal, 1 different, 2 equal with a warning under --strict
+  int exit = 0;                      // as ExitOfComparison gives it
 };
 
 // Each side: files, directories, "-". Errors are those of reading; runs that cannot be
@@ -89,8 +89,16 @@ struct RunDifference {
 [[nodiscard]] Result<RunDifference> CompareRuns(const std::vector<std::string>& left,
                                                 const std::vector<std::string>& right, const DiffOptions& options);
 
+// 0 equal, 1 different, 2 in doubt. Every doubt removes the first verdict, and so does advice if `is_strict`. A
+// difference stands, unless a doubt about the reading of a run may explain it.
+[[nodiscard]] int ExitOfComparison(bool is_equal, const file::ReadWarnings& warnings, bool is_strict);
+// "equal", "differs" or "inconclusive".
+[[nodiscard]] const char* ComparisonResultName(int exit);
+// What precedes the headline of a comparison that is in doubt; otherwise an empty text.
+[[nodiscard]] std::string HeadlinePrefix(int exit);
+
 [[nodiscard]] std::string RenderText(const RunDifference& difference);
-// One object: {"format":"kelpie.diff/1","result":"equal"|"differs","exit",..}
+// One object: {"format":"kelpie.diff/1","result":"equal"|"differs"|"inconclusive","exit",..}
 [[nodiscard]] std::string RenderJson(const RunDifference& difference);
 
 }  // namespace kelpie::trace::diff

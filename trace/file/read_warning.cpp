@@ -28,7 +28,7 @@ void AppendWarnings(const ReadWarnings& warnings, JsonBuilder& json) {
         .Text(warning.cure);
     json.Key("count").Number(warning.count).Key("key");
     warning.key.empty() ? json.Null() : json.Text(warning.key);
-    json.Key("fails_strict").Boolean(!warning.is_note && !warning.is_accepted);
+    json.Key("class").Text(NameOf(warning.doubt_class())).Key("fails_strict").Boolean(warning.prevents_pass(true));
     json.Key("accepted").Boolean(warning.is_accepted).End();
   }
   json.End();

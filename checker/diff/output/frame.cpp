@@ -6,24 +6,29 @@
 #include "checker/diff/number_text.h"
 #include "checker/diff/options.h"
 #include "checker/diff/output/output.h"
+#include "trace/value/accepted_doubts.h"
+#include "trace/value/doubt_text.h"
 #include "trace/value/printable.h"
 
 namespace kelpie::diff {
 
-std::string NotesText(const Notes& notes, const trace::file::ReadWarnings& warnings) {
+std::string NotesText(const Notes& notes, const trace::file::ReadWarnings& warnings, int exit, bool is_strict) {
   std::string text;
   for (const std::string& note : notes) text.append("note: ").append(trace::PrintableLine(note)).append("\n");
   // Each run of a set may have the same warning.
   constexpr std::size_t kShownMax = 3;
   std::map<std::pair<std::string, std::string>, std::size_t> counts;  // by label and code
+  trace::Doubts shown;
   for (const trace::Doubt& doubt : warnings) {
-    const std::string label = doubt.is_note ? "note: " : "warning: ";
-    if (++counts[{label, doubt.code}] <= kShownMax) text.append(label).append(doubt.Text()).append("\n");
+    if (++counts[{doubt.is_note ? "note: " : "warning: ", doubt.code}] <= kShownMax) shown.push_back(doubt);
   }
+  text += trace::DoubtLines(shown);
   for (const auto& [kind, count] : counts) {
     if (count > kShownMax)
       text += kind.first + "--json has " + std::to_string(count - kShownMax) + " more of [" + kind.second + "]\n";
   }
+  if (exit == 2 && trace::PreventsPass(warnings, is_strict))
+    text += trace::AcceptanceAdvice(warnings, is_strict) + "\n";
   return text;
 }
 
@@ -62,8 +67,12 @@ void WriteEventPlace(const refine::EventReference& where, trace::file::JsonBuild
   json.Key("line").Raw(where.line > 0 ? std::to_string(where.line) : "null");
 }
 
-void BeginComparison(const std::string& headline, bool is_bad, const std::string& subtitle, report::HtmlPage& html) {
-  html.BeginBox(is_bad ? refine::Verdict::kViolates : refine::Verdict::kConforms, headline, true)
+void BeginComparison(const std::string& headline, int exit, const std::string& subtitle, report::HtmlPage& html) {
+  using enum refine::Verdict;
+  html.BeginBox(exit == 0   ? kConforms
+                : exit == 1 ? kViolates
+                            : kInconclusive,
+                headline, true)
       .Put("p", "soft", subtitle);
   html.BeginBody();
 }
@@ -82,7 +91,10 @@ void WriteNotes(const Notes& notes, const trace::file::ReadWarnings& warnings, r
   if (!notes.empty() || !warnings.empty()) {
     html.Put("h3", "", "Notes").Open("ul", "plain");
     for (const std::string& note : notes) WriteQuoting(note, html.Open("li")).Close();
-    for (const trace::file::ReadWarning& warning : warnings) WriteQuoting(warning.Text(), html.Open("li")).Close();
+    for (const trace::file::ReadWarning& warning : warnings) {
+      const bool needs_cure = warning.prevents_pass(true);
+      WriteQuoting(warning.Text() + (needs_cure ? "; to resolve it: " + warning.cure : ""), html.Open("li")).Close();
+    }
     html.Close();
   }
 }

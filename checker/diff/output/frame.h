@@ -13,7 +13,9 @@ namespace kelpie::diff {
 
 using Notes = std::vector<std::string>;
 
-[[nodiscard]] std::string NotesText(const Notes& notes, const trace::file::ReadWarnings& warnings);
+// With the remedies, and for the exit code 2 with the option that accepts the doubts.
+[[nodiscard]] std::string NotesText(const Notes& notes, const trace::file::ReadWarnings& warnings, int exit,
+                                    bool is_strict);
 
 [[nodiscard]] trace::file::JsonBuilder BeginJson(const char* format, const char* result, int exit);
 // These two write fields of the open object.
@@ -22,8 +24,8 @@ void WriteEventPlace(const refine::EventReference& where, trace::file::JsonBuild
 void WriteTextOrNull(const std::string& text, trace::file::JsonBuilder& json);
 
 inline constexpr const char* kPageTitle = "Kelpie diff";
-// Begins the body of an open box.
-void BeginComparison(const std::string& headline, bool is_bad, const std::string& subtitle, report::HtmlPage& html);
+// Begins the body of an open box, in the color of the exit code.
+void BeginComparison(const std::string& headline, int exit, const std::string& subtitle, report::HtmlPage& html);
 // Writes what the text has between two backticks as code, without them.
 report::HtmlWriter& WriteQuoting(std::string_view text, report::HtmlWriter& html);
 void WriteNotes(const Notes& notes, const trace::file::ReadWarnings& warnings, report::HtmlWriter& html);

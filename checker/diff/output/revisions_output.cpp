@@ -6,6 +6,7 @@
 #include "checker/diff/output/open_json.h"
 #include "checker/diff/output/output.h"
 #include "checker/report/phrases.h"
+#include "trace/diff/run_diff.h"
 #include "trace/value/printable.h"
 
 namespace kelpie::diff {
@@ -104,15 +105,11 @@ std::string RevisionsText(const RevisionComparison& comparison) {
     if (traces.size() > kTracesMax)
       text += "    and " + std::to_string(traces.size() - kTracesMax) + " more; --json and --html have them\n";
   }
-  return text + NotesText(comparison.notes, {});
+  return text + NotesText(comparison.notes, comparison.warnings, comparison.exit_code(), comparison.is_strict);
 }
 
 trace::file::JsonBuilder OpenRevisionsJson(const RevisionComparison& comparison, int exit) {
-  trace::file::JsonBuilder json = BeginJson(kRevisionsFormat,
-                                            exit == 0   ? "equal"
-                                            : exit == 1 ? "differs"
-                                                        : "inconclusive",
-                                            exit);
+  trace::file::JsonBuilder json = BeginJson(kRevisionsFormat, trace::diff::ComparisonResultName(exit), exit);
   json.Key("base").Text(comparison.spec_files[0]).Key("head").Text(comparison.spec_files[1]).Key("traces").Array();
   for (const TraceVerdicts& one : comparison.traces) {
     json.Object().Key("trace").Text(one.trace).Key("change").Text(
@@ -134,7 +131,7 @@ trace::file::JsonBuilder OpenRevisionsJson(const RevisionComparison& comparison,
     }
     json.End();
   }
-  WriteNoteFields(comparison.notes, {}, json.End());
+  WriteNoteFields(comparison.notes, comparison.warnings, json.End());
   return json;
 }
 
@@ -144,8 +141,7 @@ std::string RevisionsJson(const RevisionComparison& comparison, int exit) {
 
 std::string RevisionsHtml(const RevisionComparison& comparison) {
   report::HtmlPage html(kPageTitle);
-  BeginComparison(RevisionsHeadline(comparison),
-                  comparison.CountOf(TraceVerdicts::Change::kNone) < comparison.traces.size(),
+  BeginComparison(RevisionsHeadline(comparison), comparison.exit_code(),
                   "base: " + comparison.spec_files[0] + ", head: " + comparison.spec_files[1], html);
   for (const auto& [cause, traces] : GroupByCause(comparison)) {
     WriteQuoting(cause, html.Open("h3")).Close();
@@ -155,7 +151,7 @@ std::string RevisionsHtml(const RevisionComparison& comparison) {
       html.Close();
     }
   }
-  WriteNotes(comparison.notes, {}, html);
+  WriteNotes(comparison.notes, comparison.warnings, html);
   return html.EndBox().Finish();
 }
 

@@ -6,6 +6,7 @@
 #include "checker/diff/output/open_json.h"
 #include "checker/diff/output/output.h"
 #include "checker/report/phrases.h"
+#include "trace/diff/run_diff.h"
 #include "trace/value/printable.h"
 #include "trace/value/text.h"
 
@@ -308,19 +309,20 @@ void PlotAlignment(const SpecComparison& spec, report::HtmlWriter& html) {
 }  // namespace
 
 std::string RunsText(const RunComparison& comparison) {
-  std::string text;
+  const int exit = comparison.exit_code();
+  std::string text = trace::diff::HeadlinePrefix(exit);
   for (const SpecComparison& spec : comparison.specs) {
     const bool is_first = &spec == comparison.specs.data();
-    text +=
-        (is_first || comparison.is_equal() || &spec != &comparison.specs[1] ? "" : "\n") + RunsHeadline(spec) + "\n";
+    text += (is_first || !comparison.has_divergence() || &spec != &comparison.specs[1] ? "" : "\n") +
+            RunsHeadline(spec) + "\n";
     if (const std::string allowances = AllowancesText(spec); !allowances.empty()) text += "  " + allowances + "\n";
     if (is_first && spec.divergence) text += DivergenceText(*spec.divergence);
   }
-  return text + NotesText(comparison.notes, comparison.warnings);
+  return text + NotesText(comparison.notes, comparison.warnings, exit, comparison.is_strict);
 }
 
 trace::file::JsonBuilder OpenRunsJson(const RunComparison& comparison, int exit) {
-  trace::file::JsonBuilder json = BeginJson(kRunsFormat, comparison.is_equal() ? "equal" : "differs", exit);
+  trace::file::JsonBuilder json = BeginJson(kRunsFormat, trace::diff::ComparisonResultName(exit), exit);
   json.Key("left").Text(comparison.runs[0]).Key("right").Text(comparison.runs[1]).Key("specs").Array();
   for (const SpecComparison& spec : comparison.specs) {
     json.Object().Key("spec").Text(spec.spec).Key("equal_steps").Number(spec.matched_count);
@@ -341,7 +343,8 @@ std::string RunsJson(const RunComparison& comparison, int exit) { return CloseJs
 std::string ExploredRunsHtml(const RunComparison& comparison, const ExploredRuns& runs) {
   report::HtmlPage html(kPageTitle);
   for (const SpecComparison& spec : comparison.specs) {
-    BeginComparison(RunsHeadline(spec), spec.divergence.has_value(),
+    const int exit = trace::diff::ExitOfComparison(!spec.divergence, comparison.warnings, comparison.is_strict);
+    BeginComparison(trace::diff::HeadlinePrefix(exit) + RunsHeadline(spec), exit,
                     "left: " + comparison.runs[0] + ", right: " + comparison.runs[1], html);
     if (spec.divergence) WriteDivergingSteps(*spec.divergence, html);
     if (&spec == comparison.specs.data()) WriteExplorers(comparison, runs, html);

@@ -11,6 +11,7 @@
 #include "checker/diff/sets/finding_text.h"
 #include "checker/diff/sets/grouping.h"
 #include "checker/report/phrases.h"
+#include "trace/diff/run_diff.h"
 #include "trace/value/printable.h"
 
 namespace kelpie::diff {
@@ -235,9 +236,10 @@ void WriteFindingJson(const std::vector<Finding>& findings, const Finding& findi
 }  // namespace
 
 std::string SetsText(const SetComparison& comparison, std::size_t shown_max) {
+  const int exit = comparison.exit_code();
   const std::size_t effects_max = std::max<std::size_t>(shown_max / 3, 1);  // of one finding
-  std::string text =
-      SetsHeadline(comparison) + "\n  " + SetsScope(comparison) + "\n  " + FalseAlarmText(comparison) + "\n";
+  std::string text = trace::diff::HeadlinePrefix(exit) + SetsHeadline(comparison) + "\n  " + SetsScope(comparison) +
+                     "\n  " + FalseAlarmText(comparison) + "\n";
   const std::vector<const Finding*> shown = ChooseFindings(comparison.findings, shown_max);
   if (!shown.empty()) text += "\n";
   for (const Finding* const finding : shown) {
@@ -259,11 +261,11 @@ std::string SetsText(const SetComparison& comparison, std::size_t shown_max) {
               EffectsText(other.findings, *finding, comparison, 0);
     }
   }
-  return text + NotesText(comparison.notes, comparison.warnings);
+  return text + NotesText(comparison.notes, comparison.warnings, exit, comparison.is_strict);
 }
 
 trace::file::JsonBuilder OpenSetsJson(const SetComparison& comparison, int exit) {
-  trace::file::JsonBuilder json = BeginJson(kSetsFormat, comparison.findings.empty() ? "equal" : "differs", exit);
+  trace::file::JsonBuilder json = BeginJson(kSetsFormat, trace::diff::ComparisonResultName(exit), exit);
   json.Key("base_runs").Number(comparison.run_counts[0]).Key("head_runs").Number(comparison.run_counts[1]);
   json.Key("false_alarm_rate").Raw(NumberText(comparison.options.false_alarm_rate));
   json.Key("features").Number(comparison.feature_count).Key("noise_fields").Number(comparison.noise_count);
@@ -284,7 +286,7 @@ trace::file::JsonBuilder OpenSetsJson(const SetComparison& comparison, int exit)
 std::string SetsJson(const SetComparison& comparison, int exit) { return CloseJson(OpenSetsJson(comparison, exit)); }
 
 trace::file::JsonBuilder OpenSavedJson(const RunSet& base, int exit) {
-  trace::file::JsonBuilder json = BeginJson(kSetsFormat, "saved", exit);
+  trace::file::JsonBuilder json = BeginJson(kSetsFormat, exit == 0 ? "saved" : "inconclusive", exit);
   WriteNoteFields({}, base.warnings, json.Key("base_runs").Number(base.run_count));
   return json;
 }
@@ -295,7 +297,8 @@ std::string SetsHtml(const SetComparison& comparison) {
   constexpr std::size_t kFirstCount = 12;
   constexpr std::size_t kPlotsMax = 500;
   report::HtmlPage html(kPageTitle);
-  BeginComparison(SetsHeadline(comparison), !comparison.findings.empty(),
+  const int exit = comparison.exit_code();
+  BeginComparison(trace::diff::HeadlinePrefix(exit) + SetsHeadline(comparison), exit,
                   SetsScope(comparison) + "; " + FalseAlarmText(comparison) + ". Each dot is a run.", html);
   const std::vector<const Finding*> first = ChooseFindings(comparison.findings, kFirstCount);
   for (const Finding* const finding : first) WriteGroup(comparison.findings, *finding, comparison, true, html);

@@ -10,6 +10,7 @@
 #include "checker/diff/pair/divergence.h"
 #include "checker/report/phrases.h"
 #include "trace/diff/event_diff.h"
+#include "trace/diff/run_diff.h"
 #include "trace/value/doubt_kind.h"
 #include "trace/value/text.h"
 
@@ -144,8 +145,6 @@ class PairComparer {
       pass.clock_names.insert(side->reader().clock_names().begin(), side->reader().clock_names().end());
       for (trace::file::ReadWarning& warning : side->reader().Warnings()) pass.warnings.push_back(std::move(warning));
     }
-    for (std::size_t i = 0; i < 2 && !*stop; ++i)
-      WarnOfOtherLines(sides[i]->reader(), sides[1 - i]->reader(), pass.warnings);
     const std::string digest = sides[0]->reader().DigestText();
     std::error_code ignored;
     if (std::filesystem::equivalent(inputs_[0]->path(), inputs_[1]->path(), ignored) ||
@@ -154,20 +153,6 @@ class PairComparer {
                                  "this is the left run again, or a copy with the same time stamps");
     }
     return pass;
-  }
-
-  // Equal steps may stand beside a new error message, which no rule takes.
-  static void WarnOfOtherLines(const StepReader& run, const StepReader& other, trace::file::ReadWarnings& warnings) {
-    constexpr std::size_t kKindsMax = 5;
-    std::size_t count = 0;
-    for (const observe::IgnoredLines& lines : run.ignored_lines()) {
-      if (lines.declared_count == lines.count ||
-          std::ranges::count(other.ignored_lines(), lines.kind, &observe::IgnoredLines::kind) > 0)
-        continue;
-      if (++count > kKindsMax) return;
-      warnings.emplace_back(trace::DoubtKind::kOtherIgnoredLines, trace::Place{.file = lines.file, .line = lines.line},
-                            "only this run has lines with " + lines.kind + ", and the mapping ignores them");
-    }
   }
 
   std::array<RunInput*, 2> inputs_;
@@ -208,6 +193,8 @@ std::vector<std::string> ConstantNotes(const RunInput& left, const RunInput& rig
 
 }  // namespace
 
+int RunComparison::exit_code() const { return trace::diff::ExitOfComparison(!has_divergence(), warnings, is_strict); }
+
 Result<RunComparison> CompareRuns(const std::string& left, const std::string& right, const DiffOptions& options) {
   RunInput left_input(left, options);
   RunInput right_input(right, options);
@@ -215,7 +202,7 @@ Result<RunComparison> CompareRuns(const std::string& left, const std::string& ri
     if (Result<void> opened = input->Open(RunInput::Use::kPair); !opened)
       return tl::unexpected<Failure>(opened.error());
   }
-  RunComparison comparison{.runs = {left, right}};
+  RunComparison comparison{.runs = {left, right}, .is_strict = options.check.is_strict};
   ConstantsByName constants;
   const std::vector<std::string> spec_files = SpecFilesOfBoth(left_input, right_input);
   std::set<std::string> clock_names;

@@ -111,11 +111,11 @@ Result<void> AddSpecProfile(RunInput& input, const std::string& spec_file, bool 
   for (const trace::Doubts& doubts : {reader.Warnings(), lines.doubts()}) {
     for (const trace::Doubt& doubt : doubts) trace::AddOnce(doubt, run.warnings);
   }
-  if (is_plain_log && sequences.has_more_roles()) {
-    run.warnings.emplace_back(trace::DoubtKind::kIncompleteReport, trace::Place{.file = input.path()},
+  if (is_plain_log && sequences.has_more_roles() && !input.options().ignored.Has("time")) {
+    run.warnings.emplace_back(trace::DoubtKind::kUncomparedField, trace::Place{.file = input.path()},
                               "times between lines were measured for the first " +
                                   std::to_string(SequenceMeasures::kRolesMax) + " kinds of line and their ids");
-    run.warnings.back().cure = "let a mapping choose the steps";
+    run.warnings.back().cure = "let a mapping choose the steps, or give --ignore time";
   }
   return {};
 }

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <cmath>
+#include <iterator>
 #include <numeric>
 #include <set>
 #include <utility>
@@ -19,6 +20,7 @@
 #include "checker/diff/sets/ranking.h"
 #include "checker/diff/sets/scatter.h"
 #include "checker/diff/sets/set_doubts.h"
+#include "trace/diff/run_diff.h"
 #include "trace/value/doubt_kind.h"
 
 namespace kelpie::diff {
@@ -193,8 +195,9 @@ double TestedCorrelationOf(const std::vector<Feature>& features, std::size_t ind
 }
 
 // A finding stays if the head differs from the second batch too, and by more than the batches differ from each other.
+// So does a change that the machine may explain.
 void SeparateNoise(const RunSet& noise, SetComparison& comparison) {
-  comparison.noisy = TakeWithEffects(comparison.findings, [&](const Finding& finding) {
+  const auto is_noise = [&](const Finding& finding) {
     const Measure* const measure = FindIn(&noise.measures, finding.measure);
     if (measure == nullptr) return false;
     const Finding::Side second = SideOf(finding.measure, measure, FindIn(&measure->outcomes, finding.outcome));
@@ -202,7 +205,9 @@ void SeparateNoise(const RunSet& noise, SetComparison& comparison) {
     const double head = finding.sides[1].center;
     const double beyond = head > base ? head - std::max(base, second.center) : std::min(base, second.center) - head;
     return beyond <= std::abs(second.center - base);
-  });
+  };
+  comparison.noisy = TakeWithEffects(comparison.findings, is_noise);
+  std::ranges::move(TakeWithEffects(comparison.shifted, is_noise), std::back_inserter(comparison.noisy));
 }
 
 // A time has a reason of its own if the rest of its rise would be a finding alone. Medians do not add up exactly, so
@@ -308,7 +313,7 @@ void SeparateShift(const std::vector<Feature>& features, const RunSet& head, con
   });
 }
 
-// A slower program can look like a slower machine, so that is a warning.
+// A slower program can look like a slower machine, so that is a doubt.
 void ReportShift(SetComparison& comparison) {
   const std::vector<Finding>& shifted = comparison.shifted;
   if (shifted.empty()) return;
@@ -378,6 +383,8 @@ std::string CountsText(std::size_t base_count, std::size_t head_count, double ra
 }
 
 }  // namespace
+
+int SetComparison::exit_code() const { return trace::diff::ExitOfComparison(findings.empty(), warnings, is_strict); }
 
 Result<void> CheckRunCounts(std::size_t base_count, std::size_t head_count, double false_alarm_rate) {
   if (SmallestPValue(base_count, head_count) <= false_alarm_rate) return {};
@@ -478,7 +485,6 @@ Result<SetComparison> CompareSets(const RunSet& base, const RunSet& head, const 
     SeparateTimedLines(lines, comparison);
   }
   NoteSmallChanges(std::move(small.findings), comparison);
-  ReportShift(comparison);
   DropRepeatedShortest(comparison.findings);
   DropRepeatedSigns(comparison.findings);
   comparison.faster = TakeWithEffects(comparison.findings, [&](const Finding& finding) {
@@ -540,6 +546,8 @@ Result<SetComparison> CompareWithBase(const RunSet& base, const std::vector<std:
     SeparateNoise(*noise, *comparison);
     comparison->warnings.insert(comparison->warnings.end(), noise->warnings.begin(), noise->warnings.end());
   }
+  comparison->is_strict = options.check.is_strict;
+  ReportShift(*comparison);
   NestExplainedTimes(*head, *comparison);
   SeparateAccepted(*accepted, *comparison);
   return comparison;
