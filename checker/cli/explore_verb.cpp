@@ -8,7 +8,6 @@
 #include "checker/cli/verb_support.h"
 #include "checker/cli/verbs.h"
 #include "checker/driver/settings.h"
-#include "checker/explore/outcome.h"
 #include "checker/explore/step_instances.h"
 #include "checker/os/stack.h"
 #include "checker/report/coverage.h"
@@ -20,7 +19,6 @@
 #include "checker/tlc/trace_files.h"
 #include "trace/cli/strict.h"
 #include "trace/io/output_file.h"
-#include "trace/value/accepted_doubts.h"
 #include "trace/value/text.h"
 
 namespace kelpie::cli {
@@ -43,7 +41,6 @@ struct ExploreArguments {
   bool has_run_folder = false;  // the checkpoint goes to a folder that is made when it is needed
   bool is_json = false;
   bool only_changes = false;
-  std::vector<std::string> accepted_doubts;
 
   [[nodiscard]] bool is_graph_on_out() const { return !graph_form.empty() && graph_file.empty(); }
 };
@@ -96,9 +93,9 @@ void AddExploreOptions(trace::options::Command& command, ExploreArguments& o) {
       .OptionalValue();
   command
       .AddFlag("--strict", o.explore.is_strict,
-               "report inconclusive if a doubt could hide a violation, such as an empty log")
+               "look for advice, such as on a vacuous invariant, and report inconclusive if there is any")
       .Excludes("--inductive");
-  trace::cli::AddAcceptDoubtOption(command, o.accepted_doubts);
+  trace::cli::AddAcceptDoubtOption(command, o.explore.accepted_doubts);
   command.AddFlag("--refine-all", o.explore.refine_all,
                   "for a specification that follows a log: check action properties also on behaviors that do not "
                   "match the whole log");
@@ -272,11 +269,6 @@ void PrintExploration(const ExploreResult& explored, const Spec& spec, const Exp
     return;
   }
   err << tla::Render(*spec.sources, spec.warnings);
-  const std::vector<report::Warning> warnings = report::WarningsOf(explored);
-  for (const trace::Doubt& doubt : explored.doubts) {
-    if (!explored.result.fails_strict && std::ranges::count(warnings, doubt.code, &report::Warning::code) > 0)
-      err << "warning: " << doubt.Text() << "\n";
-  }
   std::ostream& text = o.is_graph_on_out() ? err : out;
   text << report::ExploreText(explored, *spec.program, *spec.sources, o.only_changes);
   if (o.explore.with_coverage) text << report::CoverageText(explored.result, *spec.program, *spec.sources);
@@ -342,15 +334,11 @@ int RunExplore(int argc, const char* const* argv, std::ostream& out, std::ostrea
       graph = o.graph_form == "dot" ? report::GraphToDot(found, program) : report::GraphToJson(found, program, actions);
     };
   }
-  o.explore.tests_unlisted = !trace::IsAccepted(o.accepted_doubts, "unlisted-invariant");
   Result<ExploreResult> explored = Explore(*spec, o.explore);
   if (!explored) return ReportError(explored.error(), err);
   if (const std::string mismatch = traces.ReplayMismatch(explored->result); !mismatch.empty())
     return ReportError({.message = mismatch}, err);
 
-  trace::AcceptDoubts(o.accepted_doubts, explored->doubts);
-  explored->result.fails_strict = explored->checked && trace::PreventsPass(explored->doubts, o.explore.is_strict);
-  if (explored->result.fails_strict) explore::FailAtLimit(explored->result, "--strict", 0);
   if (o.is_graph_on_out()) out << graph;
   PrintExploration(*explored, *spec, o, out, err);
   out.flush();                                   // a file may be standard output itself

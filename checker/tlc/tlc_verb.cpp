@@ -94,7 +94,16 @@ void AddSharedLimits(trace::options::Command& command, ExploreOptions& o) {
   command.Add("--max-explain", o.stuck.work_max, "evaluation steps for -explain").AtLeastOne();
 }
 
-// The doubts of which TLC warns, with its codes, and those about a liveness check that cannot fail.
+// TLC's exit codes know no doubts.
+std::vector<std::string> AllDoubtCodes() {
+  return {
+#define KELPIE_DOUBT(name, code, ...) code,
+#include "trace/value/doubt_kinds.def"
+#undef KELPIE_DOUBT
+  };
+}
+
+// Each doubt with its remedy, the advice of which TLC warns, with its codes, and some advice about liveness.
 void PrintModelDoubts(const trace::Doubts& doubts, Messages& messages) {
   using Kind = trace::DoubtKind;
   constexpr std::pair<Kind, Code> kCodes[] = {{Kind::kChangedAndUnchanged, Code::kChangedAndUnchanged},
@@ -103,11 +112,15 @@ void PrintModelDoubts(const trace::Doubts& doubts, Messages& messages) {
                                               {Kind::kInitialProperty, Code::kInitialProperty},
                                               {Kind::kTautology, Code::kAssumedProperty},
                                               {Kind::kVacuousProperty, Code::kGeneral},
-                                              {Kind::kNoFairBehavior, Code::kGeneral}};
-  for (const trace::Doubt& doubt : doubts) {
-    for (const auto& [kind, code] : kCodes) {
-      if (doubt.is(kind)) messages.Warning(code, doubt.Text());
-    }
+                                              {Kind::kModelSymmetry, Code::kGeneral}};
+  for (trace::Doubt doubt : doubts) {
+    doubt.is_accepted = false;  // the user has not chosen that
+    const auto* const listed = std::ranges::find_if(kCodes, [&](const auto& one) { return doubt.is(one.first); });
+    const bool is_listed = listed != std::end(kCodes);
+    const bool is_doubt = doubt.doubt_class() == trace::DoubtClass::kDoubt;
+    if (!is_listed && !is_doubt) continue;
+    messages.Warning(is_listed ? listed->second : Code::kGeneral,
+                     doubt.Text() + (is_doubt ? "\nTo resolve it, " + doubt.cure + "." : ""));
   }
 }
 
@@ -203,20 +216,20 @@ class ModelRun {
     ExploreOptions& options = settings_.explore;
     options.observe = [&report](const explore::Progress& progress) { report.Observe(progress); };
     options.evaluation.print = [this](const std::string& text) { Print(text); };
+    options.accepted_doubts = AllDoubtCodes();
     const Result<ExploreResult> explored = Explore(spec_, options);
     if (!explored) {
       Fail(explored.error().message);
       return explored.error().kind == Error::Kind::kNoMemory ? kExitTooLarge : kExitOther;
     }
     const explore::ExploreResult& result = explored->result;
-    for (const report::Warning& warning : explored->warnings) messages_.Warning(Code::kGeneral, warning.text);
     PrintModelDoubts(explored->doubts, messages_);
     if (const std::string mismatch = traces_.ReplayMismatch(result); !mismatch.empty())
       messages_.Warning(Code::kGeneral, mismatch);
     const ExitCode exit = report.Verdict(result);
     const bool are_written = CommitFiles(result);
     report.Summary(*explored);
-    if (const auto& stuck = explored->stuck) {
+    if (const auto& stuck = explored->stuck; stuck && options.stuck.is_wanted) {
       for (const report::Warning& warning : stuck->warnings) err << "warning: " << warning.text << "\n";
       err << report::StuckReportText(*stuck, false);
     }

@@ -145,7 +145,8 @@ bool TraceFiles::Load() {
 }
 
 std::string TraceFiles::ReplayMismatch(const explore::ExploreResult& result) const {
-  if (result.outcome != explore::Outcome::kOk || result.depth >= loaded_.size()) return "";
+  const bool is_pass_in_doubt = result.fails_strict && result.violations.empty();
+  if ((result.outcome != explore::Outcome::kOk && !is_pass_in_doubt) || result.depth >= loaded_.size()) return "";
   const std::string subject = "state " + std::to_string(result.depth + 1) + " of " + options_.loaded.path;
   return subject + (result.depth == 0 ? " is no initial state" : " is no successor of the state before it") +
          ", so the rest was not checked; `kelpie check` on the file explains why";
