@@ -10,6 +10,7 @@
 
 #include "checker/ci/entity_doubts.h"
 #include "checker/liveness/progress.h"
+#include "checker/refine/open_obligations.h"
 #include "checker/refine/verdict_builder.h"
 #include "checker/report/basis.h"
 #include "checker/report/doubted_violation.h"
@@ -294,8 +295,10 @@ class EntityMerger {
     trace::Doubts doubts = MergeEntityDoubts(shards_, entities_, is_pass, captured_fields_);
     std::ranges::copy(acceptance_doubts_, std::back_inserter(doubts));
     report::SortDoubts(doubts);
-    trace::AcceptDoubts(options.accepted_doubts, doubts);
     result_.SetDoubts(std::move(doubts));
+    refine::DoubtOpenObligations(result_, entities_.counts.pending);
+    trace::AcceptDoubts(options.accepted_doubts, result_.doubts);
+    result_.SetDoubts(result_.doubts);
     if (options.is_strict && options.is_coverage_joint) report::DeferUnusedRules(result_);
     const bool is_left_to_base = has_base_coverage_ && result_.vacuity.trivial_invariants.empty();
     refine::VerdictBuilder::WeighDoubts(result_, options.is_strict, !options.is_coverage_joint && !is_left_to_base);

@@ -1,5 +1,6 @@
 #include "checker/tlc/tlc_verb.h"
 
+#include <algorithm>
 #include <chrono>
 #include <filesystem>
 #include <mutex>
