@@ -58,7 +58,7 @@ def trial(seed: int, machine: str, regression: float, options: argparse.Namespac
     write_batch(scratch / "base", base, chance, options)
     write_batch(scratch / "head", head, chance, options)
     command = [f"{options.bin}/kelpie-checker", "diff", "--base", f"{scratch}/base", "--head", f"{scratch}/head"]
-    done = subprocess.run([*command, "--json"], stdout=subprocess.PIPE, check=False)
+    done = subprocess.run([*command, "--json", "--accept-doubt", "slower-machine"], stdout=subprocess.PIPE, check=False)
     if done.returncode > 1:
         sys.exit(f"exit {done.returncode}: {command}")
     result = json.loads(done.stdout)

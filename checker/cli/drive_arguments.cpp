@@ -15,7 +15,7 @@ DriveArguments::DriveArguments()
     : command_("kelpie drive",
                "Tests a system with inputs that its TLA+ specification chooses. The command after -- is the adapter, "
                "which applies each input and answers in a line of JSON. Exit code: 0 conforms, 1 violates, 2 "
-               "inconclusive, 3 bad input.") {
+               "inconclusive, as after a doubt that --accept-doubt does not name, 3 bad input.") {
   reports.html_title = "Kelpie drive";
   AddCommonOptions();
   AddStrategyOptions();
@@ -67,8 +67,8 @@ void DriveArguments::AddCommonOptions() {
       .ShowDefault();
   command_.AddFlag("--keep-going", drive.keeps_going, "go on after a failure, and report one for each reason");
   command_.AddFlag("--strict", check.is_strict,
-                   "report inconclusive if an action was never taken, an input was skipped, or an invariant held only "
-                   "vacuously");
+                   "report inconclusive also for advice, such as an action that was never taken or a missed goal; a "
+                   "doubt does so without this option");
   trace::cli::AddAcceptDoubtOption(command_, check.accepted_doubts);
   AddJsonOption(command_, is_json);
 }
@@ -187,6 +187,8 @@ std::string DriveArguments::ReplayCommand(const std::string& file) const {
     add_given({"--project"});
     add("--only", {name});
   }
+  if (drive.check.is_strict) text += " --strict";
+  add("--accept-doubt", drive.check.accepted_doubts);
   if (drive.check.evaluation.outside.may_execute) text += " --allow-exec";
   if (file.empty()) {
     add_given({"--runs", "--depth", "--seconds", "--seed", "--strategy", "--goal", "--jobs", "--max-states"});

@@ -214,6 +214,7 @@ TEST_F(RunsDiffTest, AMappingDecidesWhatALineMeans) {
   const Lines map = {"--map", Write("spec/M.tla", R"(---- MODULE M ----
 EXTENDS Bank
 VARIABLE event
+IgnoredLines == event.op \in {"noise", "other"}
 Mapping == \/ event.op = "put" /\ Deposit(event.account, event.amount)
            \/ event.op = "grow" /\ Double(event.account) /\ balance'[event.account] >= event.least
 ====
@@ -235,7 +236,8 @@ TEST_F(RunsDiffTest, ASpecificationThatOnlyOneRunNamesIsComparedToo) {
   const std::string common = Double("a1", "'spec':'Bank'");
   const std::string left = WriteLines("spec/left.jsonl", {common});
   const std::string right = WriteLines("spec/right.jsonl", {common, "{'spec':'Lamp','action':'Flip'}"});
-  EXPECT_TRUE(Ends(Diff({"--by-meaning", left, left}), 0, "equal under Bank"));
+  EXPECT_TRUE(Ends(Diff({"--by-meaning", left, WriteLines("spec/again.jsonl", {common})}), 0, "equal under Bank"));
+  EXPECT_TRUE(Ends(Diff({"--by-meaning", left, left}), 2, "[same-runs]"));
   EXPECT_TRUE(Ends(Diff({"--by-meaning", left, right}), 1, "differ under Lamp"));
 }
 

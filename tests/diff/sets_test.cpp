@@ -105,10 +105,10 @@ TEST_F(SetsDiffTest, AChangedLatency) {
   EXPECT_THAT(FindingsFor({.delay_ms = 30}, {"--min-change", "1000"}), IsEmpty());
 }
 
-TEST_F(SetsDiffTest, ASlowerMachineIsANoteAndHidesNoRegression) {
+TEST_F(SetsDiffTest, ASlowerMachineIsADoubtAndHidesNoRegression) {
   for (Behavior head : {Behavior{.machine_factor = 3}, Behavior{.machine_added_ms = 6}}) {
     const Lines sets = {"--base", WriteRuns("base", {}), "--head", WriteRuns("head", head)};
-    EXPECT_TRUE(Ends(DiffSets(sets), 0, "changed only as the others did, as on a slower machine"));
+    EXPECT_TRUE(Ends(DiffSets(sets), 2, "changed only as the others did, as on a slower machine"));
     EXPECT_TRUE(Ends(DiffSets({"--base", sets[3], "--head", sets[1]}), 0, "as on a faster machine"));
     EXPECT_THAT(FindingsFor(head, {"--same-machine"}),
                 Contains("higher time from Begin to Deposit on the same node: median"));

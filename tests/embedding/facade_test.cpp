@@ -415,7 +415,8 @@ TEST_F(Facade, ComparesRunsSetsAndRevisions) {
   options.check.specs = {Path("Lock.tla")};
   const std::string held = Write("held.jsonl", kTake);
   const std::string given = Write("given.jsonl", std::string(kTake) + kGive);
-  EXPECT_TRUE(DiffRuns(held, held, options).value().is_equal());
+  EXPECT_TRUE(DiffRuns(held, Write("again.jsonl", kTake), options).value().is_equal());
+  EXPECT_FALSE(DiffRuns(held, held, options).value().is_equal());
   EXPECT_EQ(DiffRuns(held, given, options).value().specs.at(0).divergence.value().kind,
             diff::Divergence::Kind::kOnlyRight);
 
@@ -429,6 +430,7 @@ TEST_F(Facade, ComparesRunsSetsAndRevisions) {
   const std::string saved = Write("baseline.jsonl", ToBaselineFile(MakeBaseline(base, options).value()));
   const Baseline baseline = LoadBaseline(saved).value();
   EXPECT_TRUE(DiffSets(baseline, base, options).value().findings.empty());
+  EXPECT_EQ(DiffSets(baseline, base, options).value().exit_code(), 2);
   EXPECT_FALSE(DiffSets(baseline, head, options).value().findings.empty());
 
   std::string stricter = kLock;
