@@ -135,7 +135,8 @@ class OutputSchemaTest(RepositoryTest):
         self.output(0, "export", f"{drive} --export exported")
 
     def test_diff(self):
-        for code, other in (0, "good"), (1, "bad"), (3, "absent"):
+        self.write("runs/again.jsonl", self.read("runs/good.jsonl"))
+        for code, other in (0, "again"), (2, "good"), (1, "bad"), (3, "absent"):
             self.output(code, "diff", f"diff runs/good.jsonl runs/{other}.jsonl")
         self.output(1, "diff.runs", f"diff runs/good.jsonl runs/bad.jsonl {SPEC}")
         self.write("new/Shelf.tla", SHELF.replace("n <= stock", "n + 1 < stock"))

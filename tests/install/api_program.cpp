@@ -108,7 +108,7 @@ void CallStateFunctions() {
 
 void CallDrive() {
   // This lift never moves, although it accepts every request.
-  const std::string adapter = R"(echo '{"format": "kelpie.drive/1", "inputs": {"Up": []}}'
+  const std::string adapter = R"(echo '{"format": "kelpie.drive/1", "inputs": {"Up": []}, "probes": []}'
                                  while read -r request; do echo '{"updates": {"floor": 0}}'; done)";
   const DriveResult result = Drive({.command = {"sh", "-c", adapter}, .check = LiftOptions()}).value();
   EXPECT(result.failure && Has(drive::RunsText(result), "Up") && Has(drive::ClosingText(result), "--out"));

@@ -11,7 +11,7 @@ STEPS = json_lines({"node": "n", "action": action, "args": {"w": "ann"}} for act
 CUT = STEPS + '{"node": "n", "act'
 MARK = "[cut-off] (accepted)"
 ADAPTER = """import json, sys
-print(json.dumps({"format": "kelpie.drive/1.9",
+print(json.dumps({"format": "kelpie.drive/1.9", "probes": [],
                   "inputs": {"Acquire": ["w"], "Release": ["w"]}, "colour": "red"}), flush=True)
 for line in sys.stdin:
     print("{}", flush=True)

@@ -129,7 +129,7 @@ class Notice(EvidenceTest):
                                  ("inconclusive", 2, "out-of-time"))
         notice, _ = self.interrupt_after_notice("diff", "good", "run", "--map", "M.tla")
         self.assertIn("no verdict yet for run (run 2 of 2): stuck at counter.log:35", notice)
-        self.run_verb(0, "diff", "good", "good", "--map", "M.tla", "--seconds", "3600")
+        self.assertIn("[same-runs]", self.run_verb(2, "diff", "good", "good", "--map", "M.tla", "--seconds", "3600"))
         self.assertIn("a number above 0", self.run_verb(3, "diff", "good", "run", "--map", "M.tla", "--seconds", "0"))
 
 
