@@ -283,7 +283,7 @@ TEST_F(JUnit, WhatIsNoPlainFileIsNotReplaced) {
 
 TEST_F(JUnit, ALinkStaysAndWhatItLeadsToIsWritten) {
   const std::string good = Trace("good.jsonl", sell_);
-  Write("kept/junit.xml", "old");
+  Write("kept/junit.xml", "");
   std::filesystem::create_symlink("kept/junit.xml", Path("link"));
   std::filesystem::create_symlink("kept/new.xml", Path("dangling"));
   for (const char* link : {"link", "dangling"}) {
@@ -316,7 +316,7 @@ TEST_F(JUnit, StandardOutputIsWrittenToWhereItStands) {
 
 TEST_F(JUnit, AnOldFileIsReplacedAndNothingIsLeftOver) {
   const std::string good = Trace("good.jsonl", sell_);
-  Write("junit.xml", std::string(100'000, 'x'));
+  Write("junit.xml", "<!-- kelpie report -->\n" + std::string(100'000, 'x'));
   EXPECT_EQ(Check({good, "--junit", Path("junit.xml")}).exit, 0);
   EXPECT_EQ(Suite("junit.xml").children.size(), 1U);
   for (const auto& entry : std::filesystem::directory_iterator(folder_)) {

@@ -26,7 +26,7 @@ TEST_F(Process, AFailedWriteToStandardOutputIsAnError) {
 }
 
 TEST_F(Process, AFailedWriteToAFileLeavesTheOldOne) {
-  Write("old", "old");
+  Write("old", R"({"format":"kelpie.graph/1"})");
   const auto before = Snapshot();
   for (const std::string verb : {"check good.jsonl --spec Say.tla --html old", "explore Flip.tla --junit old",
                                  "trace convert good.jsonl old", "simulate --steps 50 --out run"}) {

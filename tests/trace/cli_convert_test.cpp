@@ -133,7 +133,7 @@ TEST(ConvertFormats, ItfSaysHowMuchIsUnknown) {
 TEST(ConvertFormats, NothingHalfWrittenIsLeft) {
   TempDir dir;
   const std::string bad = dir.Write("bad.jsonl", "{\"updates\":{\"x\":1}}\n{\"action\":null}\n{}\n");
-  dir.Write("old.ktrace", "as it was");
+  const std::string old = test::BytesOf(WriteFile(dir, "old.ktrace", 2));
   for (const std::string name : {"old.ktrace", "new.ktrace", "new.jsonl", "new.itf.json"}) {
     EXPECT_EQ(Trace({"convert", bad, dir.File(name)}).exit, 3) << name;
     EXPECT_EQ(Trace({"merge", bad, "--out", dir.File(name)}).exit, 3) << name;
@@ -141,7 +141,7 @@ TEST(ConvertFormats, NothingHalfWrittenIsLeft) {
   std::size_t files = 0;
   for (const auto& entry : std::filesystem::directory_iterator(dir.path())) files += entry.is_regular_file() ? 1 : 0;
   EXPECT_EQ(files, 2U);
-  EXPECT_EQ(test::BytesOf(dir.File("old.ktrace")), "as it was");
+  EXPECT_EQ(test::BytesOf(dir.File("old.ktrace")), old);
   EXPECT_EQ(Trace({"convert", bad, dir.File("no/such/folder/t.ktrace")}).exit, 3);
 }
 
