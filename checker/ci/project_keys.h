@@ -90,10 +90,10 @@ inline constexpr ProjectKey kDriveKeys[] = {
 
 // [defaults] may give these too.
 inline constexpr ProjectKey kSharedDiffKeys[] = {
-    {"spec", KeyType::kPaths},         {"config", KeyType::kPath},  {"map", KeyType::kPaths},
-    {"library", KeyType::kPaths},      {"hidden", KeyType::kTexts}, {"order", KeyType::kText},
-    {"skip-text", KeyType::kFlag},     {"strict", KeyType::kFlag},  {"constant", KeyType::kTexts},
-    {"accept-doubt", KeyType::kTexts},
+    {"spec", KeyType::kPaths},         {"config", KeyType::kPath},       {"map", KeyType::kPaths},
+    {"library", KeyType::kPaths},      {"hidden", KeyType::kTexts},      {"order", KeyType::kText},
+    {"skip-text", KeyType::kFlag},     {"strict", KeyType::kFlag},       {"constant", KeyType::kTexts},
+    {"accept-doubt", KeyType::kTexts}, {"show-ignored", KeyType::kFlag},
 };
 
 inline constexpr ProjectKey kDiffKeys[] = {

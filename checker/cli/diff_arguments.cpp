@@ -121,6 +121,8 @@ void DiffArguments::AddSpecOptions() {
       .ValueName("file|causal");
   command_.AddFlag("--skip-text", options.check.skip_text,
                    "skip lines of text, and the text around the JSON of a line");
+  command_.AddFlag("--show-ignored", options.check.shows_ignored,
+                   "put the text of ignored lines into findings, pages and baselines");
   command_.Add("--seconds", seconds_max, "stop after this time; a comparison that has not ended is inconclusive");
   command_.Add("--jobs", options.check.jobs, "runs to read in parallel; the results are the same")
       .Range(1, 1024)
@@ -174,7 +176,7 @@ std::string DiffArguments::FindUnusedOption() const {
       {"y---", {"--context", "--lookahead", "--any-first-seq", "--buffered-events-max"}},
       {"yyy-", {"--ignore"}},
       {"-y--", {"--by-meaning", "--no-ids", "--max-reorder", "--eval"}},
-      {"-yy-", {"--spec", "--id"}},
+      {"-yy-", {"--spec", "--id", "--show-ignored"}},
       {"-yyy",
        {"--html", "--save-json", "--map", "--config", "--constant", "--library", "--hidden", "--order", "--skip-text",
         "--seconds"}},

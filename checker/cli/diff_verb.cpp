@@ -14,6 +14,7 @@
 #include "checker/diff/output/frame.h"
 #include "checker/diff/output/open_json.h"
 #include "checker/diff/output/output.h"
+#include "checker/diff/sets/baseline.h"
 #include "checker/diff/sets/run_set.h"
 #include "checker/os/stack.h"
 #include "checker/report/json.h"
@@ -100,7 +101,7 @@ Result<DiffOutput> OutputOfSets(const DiffArguments& arguments) {
   const bool is_strict = arguments.options.check.is_strict;
   const int base_exit = trace::file::ExitWithWarnings(0, base->warnings, is_strict);
   const bool is_saved = !arguments.saved_baseline.empty() && base_exit == 0;
-  const std::string baseline = is_saved ? ToBaselineFile(*base) : "";
+  const std::string baseline = is_saved ? diff::BaselineText(*base, arguments.options.check.shows_ignored) : "";
   const std::string saved_text =
       arguments.saved_baseline + (is_saved ? ": the baseline of " + diff::CountText(base->run_count, "run") + "\n"
                                            : ": not written, because the base is in doubt\n");
@@ -235,9 +236,7 @@ int DiffAndPrint(DiffArguments& arguments, const std::vector<std::string>& words
                              : arguments.mode == Mode::kRevisions ? diff::kRevisionsFormat
                                                                   : diff::kSetsFormat;
   if (arguments.literal.is_json()) out << diff::FailureJson(format, {error.code, error.message + "\n"});
-  if (error.code != diff::DiffOptions::kOutOfTime) return 3;
-  RemoveOlderReports(words, "", err);
-  return 2;
+  return error.code == diff::DiffOptions::kOutOfTime ? 2 : 3;
 }
 
 }  // namespace
@@ -247,9 +246,8 @@ int RunDiff(int argc, const char* const* argv, std::ostream& out, std::ostream& 
   const std::vector<std::string> words(argv + 1, argv + argc);
   DiffArguments arguments;
   const std::optional<int> early_exit = arguments.Parse(words, out, err);
-  const int exit = early_exit ? *early_exit : DiffAndPrint(arguments, words, out, err);
-  if (exit >= 3) RemoveOlderReports(words, "", err);
-  return exit;
+  if (early_exit != 0) RemoveOlderReports(words, "", err);
+  return early_exit ? *early_exit : DiffAndPrint(arguments, words, out, err);
 }
 
 }  // namespace kelpie::cli

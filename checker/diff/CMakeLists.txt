@@ -8,5 +8,6 @@ kelpie_room(checker/diff
           sets/acceptance.cpp sets/finding_text.cpp sets/interleaving.cpp sets/ranking.cpp sets/older_kinds.cpp
           log_line.cpp run_digest.cpp sets/checked_order.cpp sets/line_changes.cpp sets/line_measures.cpp
           sets/dilution.cpp sets/scatter.cpp sets/set_doubts.cpp sets/containment.cpp sets/grouping.cpp
+          sets/ignored_text.cpp
           output/frame.cpp output/revisions_output.cpp output/runs_output.cpp output/sets_output.cpp
   DEPENDS checker/driver trace/diff)

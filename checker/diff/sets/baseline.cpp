@@ -5,6 +5,7 @@
 #include <charconv>
 #include <utility>
 
+#include "checker/diff/sets/ignored_text.h"
 #include "checker/diff/text_file.h"
 #include "checker/report/phrases.h"
 #include "trace/file/json_builder.h"
@@ -195,8 +196,10 @@ class BaselineParser {
 
 }  // namespace
 
-std::string BaselineText(const RunSet& base) {
+std::string BaselineText(const RunSet& set, bool shows_ignored) {
   using trace::file::JsonBuilder;
+  RunSet base = set;
+  if (!shows_ignored) IgnoredText().Hide(base);
   std::map<Example, std::size_t> numbers;
   std::string examples;
   std::string measures;

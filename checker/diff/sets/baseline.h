@@ -17,8 +17,9 @@
 
 namespace kelpie::diff {
 
-[[nodiscard]] std::string BaselineText(const RunSet& base);
-// Ensures: reading BaselineText(base) gives `base`, without its warnings. A file may have 256 MiB.
+[[nodiscard]] std::string BaselineText(const RunSet& set, bool shows_ignored = false);
+// Ensures: reading BaselineText(base) gives `base`, without its warnings and the text of its ignored lines.
+// A file may have 256 MiB.
 [[nodiscard]] Result<RunSet> ReadBaseline(const std::string& path);
 // Whether the file begins like a baseline of any version.
 [[nodiscard]] bool IsBaseline(const std::string& path);

@@ -12,6 +12,7 @@
 #include "checker/diff/sets/dilution.h"
 #include "checker/diff/sets/finding_text.h"
 #include "checker/diff/sets/grouping.h"
+#include "checker/diff/sets/ignored_text.h"
 #include "checker/diff/sets/interleaving.h"
 #include "checker/diff/sets/line_changes.h"
 #include "checker/diff/sets/machine_shift.h"
@@ -222,13 +223,17 @@ void NestExplainedTimes(const RunSet& head, SetComparison& comparison) {
   });
 }
 
-void SeparateAccepted(const std::vector<Acceptance>& acceptances, SetComparison& comparison) {
+// A line may name ignored lines by their text or by its digest.
+void SeparateAccepted(const std::vector<Acceptance>& acceptances, const IgnoredText& text, SetComparison& comparison) {
+  const auto accepts = [&](const Acceptance& one, const Finding& finding) {
+    return Accepts(one, finding, comparison) ||
+           Accepts({text.Shown(one.text), one.place}, text.Shown(finding), comparison);
+  };
   comparison.accepted = TakeWithEffects(comparison.findings, [&](const Finding& finding) {
-    return std::ranges::any_of(acceptances, [&](const Acceptance& one) { return Accepts(one, finding, comparison); });
+    return std::ranges::any_of(acceptances, [&](const Acceptance& one) { return accepts(one, finding); });
   });
   for (const Acceptance& one : acceptances) {
-    if (std::ranges::none_of(comparison.accepted,
-                             [&](const Finding& finding) { return Accepts(one, finding, comparison); }))
+    if (std::ranges::none_of(comparison.accepted, [&](const Finding& finding) { return accepts(one, finding); }))
       comparison.warnings.emplace_back(trace::DoubtKind::kUnusedAcceptance, one.place,
                                        "no finding is `" + one.text + "`");
   }
@@ -526,6 +531,14 @@ Result<SetComparison> CompareWithBase(const RunSet& base, const std::vector<std:
   if (!head) return tl::unexpected<Failure>(head.error());
   RunSet matched = base;
   if (base.has_older_kinds) MatchOlderKinds(matched, *head);
+  // A baseline may have only digests, so the sides are always matched by these.
+  IgnoredText text;
+  text.Hide(matched);
+  text.Hide(*head);
+  if (options.check.shows_ignored) {
+    text.Show(matched);
+    text.Show(*head);
+  }
   AddAbsentLines(*head, matched);
   AddAbsentLines(matched, *head);
   Result<SetComparison> comparison = CompareSets(matched, *head, options.sets).and_then([&](SetComparison&& found) {
@@ -539,17 +552,20 @@ Result<SetComparison> CompareWithBase(const RunSet& base, const std::vector<std:
     comparison->notes.emplace_back(
         "the baseline lacks the rates and the fields of lines; save it again to compare them");
   if (!options.noise.empty()) {
-    const Result<RunSet> noise = ListRuns(options.noise).and_then([&](const std::vector<std::string>& runs) {
+    Result<RunSet> noise = ListRuns(options.noise).and_then([&](const std::vector<std::string>& runs) {
       return ReadRunSet(runs, options, base.has_lines);
     });
     if (!noise) return tl::unexpected<Failure>(noise.error());
+    if (!options.check.shows_ignored) text.Hide(*noise);
     SeparateNoise(*noise, *comparison);
     comparison->warnings.insert(comparison->warnings.end(), noise->warnings.begin(), noise->warnings.end());
   }
   comparison->is_strict = options.check.is_strict;
   ReportShift(*comparison);
   NestExplainedTimes(*head, *comparison);
-  SeparateAccepted(*accepted, *comparison);
+  SeparateAccepted(*accepted, text, *comparison);
+  if (!options.check.shows_ignored && std::ranges::any_of(comparison->findings, HasHiddenText))
+    comparison->notes.emplace_back("digests stand for the text of ignored lines; --show-ignored prints it");
   return comparison;
 }
 

@@ -227,6 +227,32 @@ class IgnoredLines(OutputsTest):
                 [kind] = self.check_json(0, *CHECK, *options, "--resume", "state")["ignored_kinds"]
                 self.assertEqual((kind["count"], kind["line"]), (60, 2))
 
+    def test_baselines_and_findings(self):
+        def runs(side, noise):
+            self.write({f"{side}/{run}.log": "".join(
+                f"10:{run:02}:{i:02}.{len(side)} {line}\n"
+                for i, line in enumerate(["INFO took who=ann", *noise, "INFO left who=ann"] * 4)) for run in range(8)})
+            return [f"{side}/{run}.log" for run in range(8)]
+
+        self.use(self.DECLARED, "")
+        usual = [f"DEBUG header key={SECRET}", f"DEBUG using {SECRET}"]
+        base, same = runs("a", usual), runs("bb", usual)
+        other = runs("ccc", [f"DEBUG header key=new{SECRET}", usual[1], f"DEBUG lost {SECRET}"])
+        self.run_verb(0, "diff", "--map", "M.tla", "--base", *base, "--save-baseline", "baseline")
+        self.assertNotIn(SECRET, self.text_of("baseline"))
+        against = ("diff", "--map", "M.tla", "--baseline", "baseline", "--head")
+        self.run_verb(0, *against, *same)
+        self.run_verb(0, *against, *same, "--show-ignored")
+        hidden = self.run_verb(1, *against, *other, "--html", "r.html", "--save-json", "r.json")
+        self.assertNotIn(SECRET, hidden + self.text_of("r.html") + self.text_of("r.json"))
+        self.assertIn("ccc/0.log:4", hidden)
+        shown = self.run_verb(1, *against, *other, "--show-ignored")
+        self.assertIn(f"DEBUG lost {SECRET}", shown)
+        for text in (hidden, shown):
+            self.write({"accepted": "\n".join(re.findall(r"(?m)^  (?:gained|lost|more|fewer) .*", text))})
+            self.run_verb(0, *against, *other, "--accept", "accepted")
+            self.run_verb(0, *against, *other, "--accept", "accepted", "--show-ignored")
+
 
 class PrintedText(OutputsTest):
     def test_a_log_commands_no_runner_and_reorders_no_text(self):
