@@ -3,7 +3,7 @@ kelpie_room(checker/observe
           mapping/mapping_uses.cpp mapping/mapping_formula.cpp mapping/mapped_states.cpp mapping/branch_selector.cpp mapping/branch_plan.cpp mapping/log_init.cpp
           mapping/candidate_ranking.cpp mapping/line_variables.cpp state_terms.cpp stuttering.cpp types/variants.cpp
           types/type_graph.cpp types/signatures.cpp types/type_inference.cpp types/conversion.cpp types/claim_conversion.cpp types/event_conversion.cpp
-          mapping/word_rewriting.cpp types/value_text.cpp mapping/predicate_import.cpp mapping/mapping_declarations.cpp
+          mapping/word_rewriting.cpp types/value_text.cpp types/misfit.cpp mapping/predicate_import.cpp mapping/mapping_declarations.cpp
           audit/captured_keys.cpp audit/field_reads.cpp audit/unread_fields.cpp audit/field_copies.cpp audit/similar_lines.cpp audit/mapping_audit.cpp
           audit/line_alterer.cpp audit/other_line.cpp audit/other_value.cpp audit/comparison_counter.cpp exchange.cpp
           mapping/formula_causes.cpp mapping/formula_inspector.cpp types/captured_groups.cpp mapping/mapped_entities.cpp

@@ -6,6 +6,7 @@
 
 #include "checker/base/assert.h"
 #include "checker/eval/work_limit.h"
+#include "checker/observe/types/misfit.h"
 #include "checker/refine/branch_search.h"
 #include "checker/refine/explain/abridged_text.h"
 #include "checker/refine/explain/ambiguous_value.h"
@@ -23,6 +24,21 @@
 namespace kelpie::refine {
 
 using observe::ObservedStep;
+
+namespace {
+
+// A step that is rejected, or cannot be evaluated, is not blamed on the system if a value in it has the wrong kind.
+[[gnu::cold]] void RefuseMisfit(const ObservedStep& step, const EventReference& where, Stepper& stepper,
+                                VerdictBuilder& verdict) {
+  if (verdict.kind() != Verdict::kViolates && verdict.kind() != Verdict::kEvaluation) return;
+  std::optional<observe::BadInput> misfit = observe::FindMisfit(stepper.program(), stepper.evaluator(), step);
+  if (!misfit) return;
+  verdict.report().explanations.clear();
+  verdict.report().error.reset();
+  verdict.RejectInput(std::move(*misfit), where);
+}
+
+}  // namespace
 
 namespace {
 
@@ -196,6 +212,7 @@ void FrontierSearch::Take(observe::Observation& observation, const EventReferenc
   if (observation.kind == trace::EventKind::kInit) [[unlikely]] {
     if (is_started_) return verdict_.RejectInput(LateInitError(), where);
     Start(observation, where);
+    RefuseMisfit(observation.steps.front(), where, stepper_, verdict_);
     return vacuity_.NoteStep(observation.steps.front());
   }
   if (!is_started_) [[unlikely]] {
@@ -233,6 +250,7 @@ void FrontierSearch::Take(observe::Observation& observation, const EventReferenc
       if (is_first_of_several && !hidden_.empty() && !symbolic_.is_active()) closure = history_.TakeKeptFrontier();
       continue;
     }
+    RefuseMisfit(step, where, stepper_, verdict_);
     if (!hidden_.empty())
       AddBlockedActions(stepper_, hidden_.claims(), closure.empty() ? frontier_ : closure, observation, context,
                         verdict_.report());

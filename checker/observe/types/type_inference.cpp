@@ -100,7 +100,8 @@ TypeInference::TypeInference(const program::Program& program, eval::Evaluator* e
     : program_(program),
       evaluator_(evaluator),
       context_(std::move(context)),
-      graph_(context_.words, context_.is_of_mapping, !context_.words.model_values.empty() && HasAnyText(*program.spec)),
+      graph_(context_.words, context_.is_of_mapping,
+             context_.is_of_mapping || (!context_.words.model_values.empty() && HasAnyText(*program.spec))),
       locals_(program.spec->local_names.size()),
       local_uses_(program.spec->local_names.size()),
       constant_uses_(program.spec->constants.size()) {

@@ -5,6 +5,7 @@
 
 #include "checker/eval/work_limit.h"
 #include "checker/observe/state_terms.h"
+#include "checker/observe/types/misfit.h"
 #include "checker/refine/stepper.h"
 
 namespace kelpie::refine {
@@ -76,7 +77,8 @@ observe::BadInput ImpossiblePathError(const program::Program& program, const obs
 bool DependsOnOrder(const CheckResult& result) {
   if (result.verdict == Verdict::kBadInput) {
     return result.bad_input &&
-           (result.bad_input->code == kImpossiblePathCode || result.bad_input->code == observe::kAmbiguousValueCode);
+           (result.bad_input->code == kImpossiblePathCode || result.bad_input->code == observe::kAmbiguousValueCode ||
+            result.bad_input->code == observe::kMisfitCode);
   }
   return result.verdict == Verdict::kViolates || result.verdict == Verdict::kEvaluation;
 }
