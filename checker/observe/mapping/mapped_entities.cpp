@@ -1,6 +1,7 @@
 #include "checker/observe/mapping/mapped_entities.h"
 
 #include <algorithm>
+#include <array>
 #include <utility>
 
 #include "checker/observe/event_value.h"
@@ -18,6 +19,29 @@ namespace {
 bool IsAllEntities(const eval::Value& key) {
   return key.is_sequence() && key.size() == 2 && KeyText(key.item(0)) == "Kelpie" &&
          KeyText(key.item(1)) == "AllEntities";
+}
+
+// Whether some comparison in the formula sets an upper bound to the number or the time of the line.
+bool BoundsLine(MappedStates& states, ExprId formula) {
+  using resolve::Builtin;
+  const Program& module = states.module();
+  const auto reads_position = [&](ExprId side) {
+    const std::vector<bool> read = program::VariablesRead(module, side);
+    return std::ranges::any_of(std::array{"Kelpie!LineNumber", "Kelpie!LineTime"}, [&](const char* name) {
+      const std::optional<resolve::VariableId> variable = module.spec->FindVariable(name);
+      return variable && read[variable->index];
+    });
+  };
+  return std::ranges::any_of(program::MentionedExprs(module, {formula}), [&](ExprId id) {
+    const resolve::Expr& e = module.expr(id);
+    if (e.kind != resolve::ExprKind::kBuiltin || e.operands.size() != 2 || !states.uses().IsOwnText(e.span))
+      return false;
+    const bool is_reversed = e.builtin == Builtin::kGreater || e.builtin == Builtin::kGreaterEqual;
+    const bool is_bound = is_reversed || e.builtin == Builtin::kLess || e.builtin == Builtin::kLessEqual ||
+                          e.builtin == Builtin::kEqual || e.builtin == Builtin::kIn;
+    return is_bound && states.uses().Of(id).is_of_event() && reads_position(e.operands[is_reversed ? 1 : 0]) &&
+           !reads_position(e.operands[is_reversed ? 0 : 1]);
+  });
 }
 
 }  // namespace
@@ -95,6 +119,14 @@ MappedEntities::MappedEntities(MappedStates& states, EventConversion& conversion
            "give it the conjunct " + module.spec->variables[*clock].name +
                " = LineTime, or the time that EntityTick reads");
     }
+  }
+  if (has_start() && !BoundsLine(states, start)) {
+    diagnostics.Add(
+        tla::DiagnosticKind::kLevel, OptionalDefinition(module, "EntityStart")->name_span,
+        {.found = "EntityStart applies to every line, so a key could skip the beginning of its life at any time",
+         .expected = "a bound on LineNumber or LineTime, within which each entity that began before the log shows up",
+         .hint = std::string(module.spec->FindDefinition("AllEntities") ? "" : "add Kelpie to EXTENDS, and ") +
+                 "add a last line to EntityStart, such as: /\\ LineNumber <= 1000"});
   }
 }
 

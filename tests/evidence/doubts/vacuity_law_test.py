@@ -169,11 +169,11 @@ class Refuted(EvidenceTest):
         for sizes in "{1, 7}", "Nat":
             self.expect({"used = 0 /\\ size # 7": False, "used = 1 /\\ size = 7": True},
                         {"a": "give@0", "b": "size@0.1"},
-                        more=f"{KEYED}EntityStart == used = 1 /\\ size \\in {sizes}\n")
+                        more=f"{KEYED}EntityStart == LineNumber < 9999 /\\ used = 1 /\\ size \\in {sizes}\n")
 
     def test_init_in_favor_of_entity_start(self):
         self.expect({"size = 1": False, "used = 1 /\\ size = 7": True}, {"a": "take@0 give@5", "b": "size@10"},
-                    more=KEYED + "EntityStart == used = 0 /\\ size = 7\n")
+                    more=KEYED + "EntityStart == LineNumber < 9999 /\\ used = 0 /\\ size = 7\n")
 
     def test_the_states_before_a_violation_count(self):
         for more in "", KEYED:

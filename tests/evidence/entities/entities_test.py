@@ -42,7 +42,7 @@ RULES = """Mapping ==
 """
 KEYS = 'Entities == IF event.op = "drain" THEN AllEntities ELSE {event.job}\n'
 DONE = 'EntityDone == stage = "done"\n'
-START = "EntityStart == TypeOK\n"
+START = "EntityStart == LineNumber < 9999 /\\ TypeOK\n"
 END = '[kind |-> IF event.op = "exit" THEN "end" ELSE "step"]'
 
 

@@ -15,6 +15,7 @@ from spark.spark_stages import StagesTest
 
 Line = dict[str, Any]
 
+EARLY = "EntityStart == LineNumber < 9999 /\\ "
 HOLD = r"""---- MODULE Hold ----
 EXTENDS Integers
 VARIABLES phase, began, now
@@ -405,7 +406,7 @@ class Deadlines(EvidenceTest):
                 self.check(exit_code, "/dev/stdin", *CHECK[1:], "--checkpoint", "c", input=lines)
 
     def test_an_entity_from_before_the_log_begins_at_its_first_line(self) -> None:
-        start = 'EntityStart == event.op # "begin" /\\ phase = "held" /\\ now = LineTime /\\ began = now\n'
+        start = EARLY + 'event.op # "begin" /\\ phase = "held" /\\ now = LineTime /\\ began = now\n'
         for init in "", 'LogInit == phase = "none" /\\ began = 0 /\\ now = LineTime\n':
             self.write(files(BY_STAMP + start + init + RULES))
             for first in 9, 12:
@@ -414,7 +415,7 @@ class Deadlines(EvidenceTest):
                 self.assertEqual(self.failures_in_one_pass(1, *lines, (first + 301, "settle", "b")), {"b"})
 
     def test_an_entity_from_before_the_log_may_begin_at_a_late_line(self) -> None:
-        start = 'EntityStart == event.op # "begin" /\\ phase = "held" /\\ now = LineTime /\\ began = now\n'
+        start = EARLY + 'event.op # "begin" /\\ phase = "held" /\\ now = LineTime /\\ began = now\n'
         self.write(files(BY_STAMP + start + RULES, settle="Age >= 2"))
         long_life = [(t, op, "b") for t in range(20, 120, 5) for t, op in ((t, "begin"), (t + 2, "settle"))]
         for exit_code, lines in (
@@ -434,7 +435,7 @@ class Deadlines(EvidenceTest):
                     self.check(exit_code, *CHECK, "--entity", "b")
 
     def test_entity_start_may_read_its_state_from_a_late_line(self) -> None:
-        start = 'EntityStart == phase = IF event.op = "sweep" THEN "expired" ELSE "none"\n'
+        start = EARLY + 'phase = IF event.op = "sweep" THEN "expired" ELSE "none"\n'
         self.write(files("Entities == {event.id}\n" + start + RULES))
         for sweep, exit_code in (10, 0), (14, 1):
             self.write({"t.log": stamped((13, "begin", "b"), (sweep, "sweep", "b"))})
@@ -449,7 +450,7 @@ class Deadlines(EvidenceTest):
                 for op in (["renew", "renew", "settle", "begin"] * 6)[draw.randrange(4):draw.choice([5, 7, 24])]:
                     lines.append((time, op, f"h{number}"))
                     time += draw.choice([1, 2, 2, 3, 3, 3, 4])
-            start = 'EntityStart == event.op # "begin" /\\ phase = "held" /\\ now = LineTime /\\ began = now - 3\n'
+            start = EARLY + 'event.op # "begin" /\\ phase = "held" /\\ now = LineTime /\\ began = now - 3\n'
             forms = draw.choice([{"settle": "Age >= 2"}, {"invariant": 'phase = "held" => Age <= 3'},
                                  {"tick": "t > now /\\ now' = t /\\ Keep", "settle": "Age \\in 2..3"}])
             self.write(files(BY_STAMP + start + RULES, **forms))
@@ -474,7 +475,7 @@ class Deadlines(EvidenceTest):
         self.assertRegex(self.check(2, *CHECK, "--strict"), "--strict .*behind-clock")
 
     def test_an_entity_from_before_the_log(self) -> None:
-        start = ('EntityStart == event.op # "begin" /\\ phase = "held" /\\ now = LineTime '
+        start = (EARLY + 'event.op # "begin" /\\ phase = "held" /\\ now = LineTime '
                  '/\\ began \\in {now - 5, now}\n')
         lines = [(0, "begin", "new"), (10, "renew", "old"), (20, "settle", "older")]
         self.write(files(BY_STAMP + start + RULES),
@@ -485,12 +486,12 @@ class Deadlines(EvidenceTest):
     def test_entity_start_must_take_the_clock_from_the_line(self) -> None:
         log = {"t.log": stamped((0, "begin", "a"), (900, "settle", "a"))}
         for clock, exit_code in ("now \\in Nat", 3), ("now = 0", 3), ("TRUE", 3), ("now = LineTime", 1):
-            start = f'EntityStart == phase \\in {{"none", "held"}} /\\ began \\in Nat /\\ {clock}\n'
+            start = EARLY + f'phase \\in {{"none", "held"}} /\\ began \\in Nat /\\ {clock}\n'
             self.write(files(BY_STAMP + start + RULES), log)
             self.assertEqual("now = LineTime, or" in self.check(exit_code, *CHECK), exit_code == 3)
 
     def test_an_unknown_beginning_fails_when_its_latest_deadline_passes(self) -> None:
-        start = 'EntityStart == event.op = "seen" /\\ phase = "held" /\\ now = LineTime /\\ began \\in 0..LineTime\n'
+        start = EARLY + 'event.op = "seen" /\\ phase = "held" /\\ now = LineTime /\\ began \\in 0..LineTime\n'
         seen = '  \\/ event.op = "seen" /\\ phase = "held"\n'
         lines = [(0, "seen", "old"), (0, "seen", "paid"), *((t, "ping", "") for t in range(1, 320))]
         lines[200] = 199, "settle", "paid"

@@ -14,8 +14,9 @@ from seeds import for_each_seed
 
 Step = tuple[int, str]
 
-START = 'EntityStart == event.op # "begin" /\\ phase = "held" /\\ now = LineTime /\\ began = now\n'
-OPEN_START = 'EntityStart == event.op # "begin" /\\ phase = "held" /\\ now = LineTime /\\ began \\in 0..LineTime\n'
+EARLY = "EntityStart == LineNumber < 9999 /\\ "
+START = EARLY + 'event.op # "begin" /\\ phase = "held" /\\ now = LineTime /\\ began = now\n'
+OPEN_START = EARLY + 'event.op # "begin" /\\ phase = "held" /\\ now = LineTime /\\ began \\in 0..LineTime\n'
 WITHOUT_TICK = "Entities == {event.id}\n"
 IN_TIME = 'phase = "held" => Age <= 12'
 # No entity can sleep with this one.
@@ -55,7 +56,7 @@ class LateLines(EvidenceTest):
 
     def test_a_late_line_that_precedes_a_step_does_not_get_the_time_of_that_step(self) -> None:
         rules = RULES + '  \\/ event.op = "use" /\\ phase = "held"\n'
-        any_start = 'EntityStart == phase \\in {"none", "held"} /\\ now = LineTime /\\ began = 0\n'
+        any_start = EARLY + 'phase \\in {"none", "held"} /\\ now = LineTime /\\ began = 0\n'
         for start, before in itertools.product(("", any_start), ((), ((1, "ping", ""),))):
             with self.subTest(start=start, before=before):
                 self.write(files(BY_STAMP + start + rules, invariant=IN_TIME))
@@ -135,7 +136,7 @@ class LateLines(EvidenceTest):
 
     def test_unknown_values_are_followed_in_the_order_of_the_stamps_too(self) -> None:
         rules = RULES + '  \\/ event.op = "use" /\\ phase = "held"\n'
-        start = 'EntityStart == event.op = "use" /\\ phase = "held" /\\ now = LineTime /\\ began \\in Nat\n'
+        start = EARLY + 'event.op = "use" /\\ phase = "held" /\\ now = LineTime /\\ began \\in Nat\n'
         self.write(files(BY_STAMP + start + rules, settle="Age >= 100", invariant="TRUE"))
         for count in 1, 20:
             uses = [(t, "use", "a") for t in range(count)]
@@ -247,7 +248,7 @@ class LateLines(EvidenceTest):
 
     def test_equal_stamps_that_must_change_places_are_no_plain_pass_if_values_are_unknown(self) -> None:
         rules = RULES + '  \\/ event.op = "use" /\\ phase = "held"\n'
-        start = 'EntityStart == event.op = "use" /\\ phase = "held" /\\ now = LineTime /\\ began \\in {}\n'
+        start = EARLY + 'event.op = "use" /\\ phase = "held" /\\ now = LineTime /\\ began \\in {}\n'
         later_lines = [], [(t, "begin", f"k{t}") for t in range(7, 30)]
         for later, (first, second) in itertools.product(later_lines, (("begin", "settle"), ("settle", "use"))):
             lines = (1, "use", "a"), (5, first, "a"), (6, "begin", "b"), (5, second, "a"), *later

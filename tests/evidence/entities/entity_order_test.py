@@ -143,7 +143,7 @@ class Jobs(EvidenceTest):
                     "Job.cfg": "INIT Init NEXT Next INVARIANT Sized"})
 
     def test_a_premise_counts_in_a_state_that_only_a_replay_has_passed(self) -> None:
-        begun = 'EntityStart == stage = "open" /\\ size \\in '
+        begun = 'EntityStart == LineNumber < 9999 /\\ stage = "open" /\\ size \\in '
         for sizes, more, one, other in (
                 ("{0}", "", "open@0 close@0.2", "hold@0.4"),  # another order
                 ("0..1000000", "", "open@0 hold@0.1 close@0.2", "boot@9"),  # too many initial states

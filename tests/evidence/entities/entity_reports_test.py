@@ -33,7 +33,7 @@ RULES = r"""Mapping ==
   \/ event.op = "close" /\ Close
 """
 ENTITIES = 'Entities == {event.job}\nEntityDone == stage = "closed"\n'
-START = 'EntityStart == stage = "open" /\\ size \\in 0..3\n'
+START = 'EntityStart == LineNumber < 9999 /\\ stage = "open" /\\ size \\in 0..3\n'
 MAP = ["--map", "M.tla"]
 TOO_LARGE = "Grow: the invariant Small does not hold"
 NOT_OPEN = 'Close: stage = "open" is false, with stage = "none"'

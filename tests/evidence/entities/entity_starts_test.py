@@ -9,6 +9,7 @@ from collections.abc import Callable
 from evidence_fixture import EvidenceTest, json_lines, mapping, run_verb
 from seeds import cpu_seconds, for_each_seed
 
+EARLY = "EntityStart == LineNumber < 9999 /\\ "
 ORDER = r"""---- MODULE Order ----
 EXTENDS Naturals
 VARIABLES stage, total, paid
@@ -37,7 +38,7 @@ RULES = r"""Mapping ==
   \/ event.op = "ship" /\ Ship
   \/ event.op = "close" /\ Close
 """
-BY_ORDER = 'Entities == {event.id}\nEntityStart == TypeOK\nEntityDone == stage = "closed"\n'
+BY_ORDER = 'Entities == {event.id}\nEntityStart == LineNumber < 9999 /\\ TypeOK\nEntityDone == stage = "closed"\n'
 
 REGISTER = r"""---- MODULE Register ----
 EXTENDS Naturals
@@ -52,7 +53,7 @@ Next == Square \/ \E v \in Nat : Put(v) \/ Get(v) \/ Add(v) \/ Below(v)
 ====
 """
 REGISTER_RULES = r"""Entities == {event.id}
-EntityStart == value \in Nat /\ count \in COUNTS
+EntityStart == LineNumber < 9999 /\ value \in Nat /\ count \in COUNTS
 Mapping == \/ event.op = "put" /\ Put(event.v)
            \/ event.op = "get" /\ Get(event.v)
            \/ event.op = "add" /\ \E v : Add(v)
@@ -172,7 +173,7 @@ class EntityStartsTest(EvidenceTest):
         return "x.log", "--map", "M.tla"
 
     def cards(self, lines, start=ANY_CARD, model="", spec=CARD):
-        declarations = "Entities == {event.id}\n" + (f"EntityStart == {start}\n" if start else "")
+        declarations = "Entities == {event.id}\n" + (f"EntityStart == LineNumber < 9999 /\\ {start}\n" if start else "")
         self.write(mapping(declarations + CARD_RULES, extends="Card, Kelpie"),
                    {"Card.tla": spec, "Card.cfg": "INIT Init\nNEXT Next\n" + model, "x.log": json_lines(lines)})
         return "x.log", "--map", "M.tla"
@@ -210,7 +211,7 @@ class EntityStartsTest(EvidenceTest):
                                           ('stage = "shipped"', ["ship"], 1),
                                           ('stage = "open"', ["create", "close"], 1)):
                 with self.subTest(amounts=amounts, start=start, ops=ops):
-                    declarations = f"Entities == {{event.id}}\nEntityStart == {start}\n"
+                    declarations = f"Entities == {{event.id}}\nEntityStart == LineNumber < 9999 /\\ {start}\n"
                     self.check(exit_code, *self.orders([lines[op] for op in ops], amounts, declarations))
 
     def test_a_threshold_that_is_only_compared(self):
@@ -235,7 +236,7 @@ class EntityStartsTest(EvidenceTest):
 
     def test_unlogged_parts_of_records_sets_and_strings(self):
         self.write(mapping(r"""Entities == {event.id}
-EntityStart == purse \in [{"a", "b"} -> [left : Nat, owner : STRING]] /\ tags \in SUBSET (1..9)
+EntityStart == LineNumber < 9999 /\ purse \in [{"a", "b"} -> [left : Nat, owner : STRING]] /\ tags \in SUBSET (1..9)
 Mapping == \/ event.op = "pay" /\ Pay(event.p, event.n)
            \/ event.op = "by" /\ By(event.p, event.n)
            \/ event.op = "tag" /\ Tag(event.n)""", extends="Purse"), {"Purse.tla": r"""---- MODULE Purse ----
@@ -292,7 +293,7 @@ Next == \E p \in {"a", "b"} : (\E n \in Nat : Pay(p, n) \/ Tag(n)) \/ \E s \in S
     def test_a_finite_start_costs_no_more_than_an_infinite_one(self):
         def seconds(weights, steps):
             lines = [one for i in range(100) for one in steps_of(steps, f"k{i}")]
-            log = self.boxes(lines, f'EntityStart == stage \\in {{"none", "depot", "scanned"}} /\\ kg \\in {weights}')
+            log = self.boxes(lines, EARLY + f'stage \\in {{"none", "depot", "scanned"}} /\\ kg \\in {weights}')
             before = cpu_seconds()
             self.check(0, *log)
             return cpu_seconds() - before
@@ -310,7 +311,7 @@ Next == \E p \in {"a", "b"} : (\E n \in Nat : Pay(p, n) \/ Tag(n)) \/ \E s \in S
         self.assertIn('Hand: stage = "scanned" is false', self.check(1, *log))
 
     def test_many_finite_starts_with_a_hidden_action(self):
-        self.write(mapping("Entities == {event.id}\nEntityStart == n \\in 0..30000\nMapping == Up(event.k)\n",
+        self.write(mapping("Entities == {event.id}\nEntityStart == LineNumber < 9999 /\\ n \\in 0..30000\nMapping == Up(event.k)\n",
                            extends="Big"), {
             "Big.tla": "---- MODULE Big ----\nEXTENDS Naturals\nVARIABLE n\nInit == n = 0\nWait == UNCHANGED n\n"
                        "Up(k) == k = n + 1 /\\ n' = k\nNext == Wait \\/ \\E k \\in 1..30001 : Up(k)\n====\n",

@@ -69,7 +69,7 @@ class SlicedRulesTest(EvidenceTest):
         spec = JOBS["Jobs.tla"].replace("Run(j) == ", r"Run(j) == runs[j] > 0 /\ ")
         for counts in "0..3", "Nat":
             with self.subTest(counts):
-                start = f"EntityStart == runs \\in [Id -> {counts}] /\\ now = event.t\n"
+                start = f"EntityStart == LineNumber < 9999 /\\ runs \\in [Id -> {counts}] /\\ now = event.t\n"
                 self.write_log(start + TIMED, {"op": "run", "id": "a", "t": 1})
                 self.write({"Jobs.tla": spec})
                 self.assertEqual(self.check_json(0, "a.log", "--map", "M.tla")["coverage"]["Run"], 1)
