@@ -4,6 +4,7 @@
 #include <filesystem>
 #include <iterator>
 
+#include "checker/load/ignored_files.h"
 #include "checker/load/pattern_check.h"
 #include "checker/load/second_model.h"
 #include "checker/load/shared_specs.h"
@@ -185,6 +186,7 @@ MappingFiles::MappingFiles(const std::vector<std::string>& files, const std::vec
     const auto module = LoadSharedSpec(file, options, sources, diagnostics);
     if (!module) continue;
     CheckPatterns(*module, diagnostics);
+    CheckIgnoredFiles(*module, diagnostics);
     auto extended = SpecsExtendedBy(module->name, *module, wanted);
     if (extended.empty()) extended = SpecsExtendedBy(ModuleOfRules(*module), *module, wanted);
     if (extended.size() != 1) {

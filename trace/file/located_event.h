@@ -131,6 +131,8 @@ struct ReaderOptions {
   std::string pipe_name = {};
   std::string pipe_copy_path = {};
   std::shared_ptr<const LineTimeScale> line_time_scale = {};  // null: each log counts LineTime by itself
+  // Patterns for the names of the files and subfolders that are no logs. With it, all other files of a folder are read.
+  std::optional<std::vector<std::string>> ignored_files = {};
 };
 
 struct LocatedEvent {

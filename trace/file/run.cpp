@@ -1,5 +1,7 @@
 #include "trace/file/run.h"
 
+#include <fnmatch.h>
+
 #include <algorithm>
 #include <filesystem>
 #include <fstream>
@@ -21,17 +23,6 @@ bool HasTraceName(const fs::path& path) {
   return extension == ".ktrace" || extension == ".jsonl" || extension == ".ndjson";
 }
 
-bool BelongsBesideTrace(const fs::path& path) {
-  if (path.extension() == ".tla" || path.extension() == ".cfg") return true;
-  if (path.filename() == kFolderListName) return true;
-  if (path.filename() != "run.json" || IsReadOnce(path.string())) return false;
-  constexpr std::string_view kSimulated = R"({"format":"kelpie.simulate/)";
-  constexpr std::string_view kProjected = R"({"format":"kelpie.project/)";
-  std::string head(kSimulated.size(), ' ');
-  std::ifstream(path, std::ios::binary).read(head.data(), static_cast<std::streamsize>(head.size()));
-  return head == kSimulated || head.starts_with(kProjected);
-}
-
 ReadWarning UnreadEntry(const fs::path& path) {
   std::error_code ignored;
   const Place place{.file = path.string()};
@@ -40,14 +31,34 @@ ReadWarning UnreadEntry(const fs::path& path) {
             "the file was not read; its name is not like those of the run's trace files"};
   }
   if (path.filename() == "rings" && fs::exists(path / "control", ignored)) {
-    return {
-        DoubtKind::kUnreadFolder, place,
-        "the recorder's rings were not read; if it was killed, `kelpie trace recover` adds their events to the run"};
+    return Doubt(DoubtKind::kUnreadFolder, place,
+                 "the recorder's rings were not read; if it was killed, `kelpie trace recover` adds their events to the run")
+        .WithKey("rings")
+        .WithCure("run `kelpie trace recover` on the folder when the recorder has ended");
   }
   return {DoubtKind::kUnreadFolder, place, "the subfolder was not read"};
 }
 
 }  // namespace
+
+bool BelongsBesideTrace(const std::string& path) {
+  const fs::path file(path);
+  if (file.extension() == ".tla" || file.extension() == ".cfg") return true;
+  if (file.filename() == kFolderListName || file.filename() == "kelpie.toml") return true;
+  if (IsReadOnce(path)) return false;
+  constexpr std::size_t kHeadBytes = 64;
+  std::string head(kHeadBytes, ' ');
+  std::ifstream(file, std::ios::binary).read(head.data(), static_cast<std::streamsize>(head.size()));
+  std::erase_if(head, [](char c) { return c == ' ' || c == '\n'; });
+  return head.starts_with(R"({"format":"kelpie.)");
+}
+
+bool MatchesFileName(const std::vector<std::string>& patterns, const std::string& path) {
+  const std::string name = fs::path(path).filename().string();
+  return std::ranges::any_of(patterns, [&](const std::string& pattern) {
+    return pattern == name || fnmatch(pattern.c_str(), name.c_str(), 0) == 0;
+  });
+}
 
 Result<std::vector<std::string>> OpenRun(const std::string& path) {
   std::error_code error;
@@ -73,7 +84,8 @@ Result<std::vector<std::string>> OpenRun(const std::string& path) {
   return files;
 }
 
-ReadWarnings UnreadEntries(const std::vector<std::string>& paths, const std::set<std::string>& also_read) {
+ReadWarnings UnreadEntries(const std::vector<std::string>& paths, const std::set<std::string>& also_read,
+                           const std::vector<std::string>& ignored_files) {
   constexpr std::size_t kNamedMax = 100;  // of one folder; further ones are counted
   ReadWarnings warnings;
   for (const std::string& path : paths) {
@@ -84,8 +96,8 @@ ReadWarnings UnreadEntries(const std::vector<std::string>& paths, const std::set
          entry.increment(error)) {
       std::error_code ignored;
       const fs::path& name = entry->path();
-      if (!entry->is_directory(ignored) && (HasTraceName(name) || BelongsBesideTrace(name))) continue;
-      if (also_read.contains(name.string())) continue;
+      if (also_read.contains(name.string()) || MatchesFileName(ignored_files, name.string())) continue;
+      if (!entry->is_directory(ignored) && (HasTraceName(name) || BelongsBesideTrace(name.string()))) continue;
       if (entry->is_regular_file(ignored) && entry->file_size(ignored) == 0) continue;  // it hides nothing
       const auto is_it = [&](const std::string& named) { return fs::equivalent(named, name, ignored); };
       if (std::none_of(paths.begin(), paths.end(), is_it)) unread.push_back(name);

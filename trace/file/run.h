@@ -18,10 +18,16 @@ namespace kelpie::trace::file {
 [[nodiscard]] Result<std::vector<std::string>> OpenRun(const std::string& path);
 
 // A warning for each file and subfolder of the folders among `paths` that OpenRun leaves out and `paths` does not name.
-// Specifications, model files, the run.json of `simulate` and the file list of `check --minimize` belong beside a
-// trace and have none.
+// What BelongsBesideTrace has none, nor has a name that matches one of `ignored_files`.
 [[nodiscard]] ReadWarnings UnreadEntries(const std::vector<std::string>& paths,
-                                         const std::set<std::string>& also_read = {});
+                                         const std::set<std::string>& also_read = {},
+                                         const std::vector<std::string>& ignored_files = {});
+
+// Whether the file is a specification, a model file or a project file, or Kelpie has written it and it is no trace.
+[[nodiscard]] bool BelongsBesideTrace(const std::string& path);
+
+// Whether the last part of the path matches one of the patterns, which are those of the shell.
+[[nodiscard]] bool MatchesFileName(const std::vector<std::string>& patterns, const std::string& path);
 
 // Whether a second reader would find the bytes gone: standard input, a pipe, a device.
 [[nodiscard]] bool IsReadOnce(const std::string& path);

@@ -11,6 +11,7 @@
 #include "trace/file/run.h"
 #include "trace/order/log_order.h"
 #include "trace/order/time_window.h"
+#include "trace/value/doubt_kind.h"
 #include "trace/value/event_names.h"
 
 namespace kelpie::trace::order {
@@ -39,10 +40,17 @@ file::ReadWarnings Lanes::Warnings() const {
   // The folder of a run that is still written changes while it is read.
   std::set<std::string> read = file::Follower::EarlierFiles(options_.reader.wait);
   for (const FileFacts& facts : facts_) read.insert(facts.path);
-  file::ReadWarnings all = options_.reader.wait ? file::UnreadEntries(paths_, read) : unread_entries_;
+  file::ReadWarnings all = options_.reader.wait ? file::UnreadEntriesOnce(paths_, read, options_.reader) : unread_entries_;
   for (std::size_t i = 0; i < facts_.size(); ++i) {
     const file::ReadWarnings own = sources_[i].reader ? sources_[i].reader->Warnings() : facts_[i].warnings;
     all.insert(all.end(), own.begin(), own.end());
+    const FileFacts& facts = facts_[i];
+    // A run without any event is refused, and a header says that its writer has begun.
+    if (facts_.size() > 1 && facts.is_read_to_end && facts.counts.records == 0 && !facts.has_header) {
+      all.push_back({DoubtKind::kEmptyLog,
+                     {.file = facts.path},
+                     "this log has no line, so what its writer did was not checked"});
+    }
   }
   if (window_ && window_->doubt()) all.push_back(*window_->doubt());
   return all;

@@ -45,11 +45,11 @@ void WarnOfSilentNodes(const EventStream& events, refine::CheckResult& result) {
   if (events.silent_nodes().empty()) return;
   const auto& [node, file] = *events.silent_nodes().begin();
   const std::size_t others = events.silent_nodes().size() - 1;
-  trace::Doubt doubt(trace::DoubtKind::kSilentNode, {.file = file},
+  trace::Doubt doubt(events.has_end_event() ? trace::DoubtKind::kSilentNode : trace::DoubtKind::kQuietNode,
+                     {.file = file},
                      "the header lists the node " + node + ", which has no event" +
                          (others > 0 ? " (nor have " + std::to_string(others) + " more)" : "") +
                          (events.has_end_event() ? ", not even an end like other nodes" : ""));
-  doubt.is_note = !events.has_end_event();
   result.AddDoubt(std::move(doubt));
 }
 

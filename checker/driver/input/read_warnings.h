@@ -22,7 +22,7 @@ std::optional<trace::Doubt> TakeDoubt(refine::CheckResult& result, trace::DoubtK
 // Events that were lost, or that others name as their cause and no file holds. The check may invent steps for them.
 void WarnOfUnrecordedEvents(const EventStream& events, bool is_start_assumed, refine::CheckResult& result);
 
-// Nodes that a header lists, and that have no event. It is a note unless other nodes have logged their ends.
+// Nodes that a header lists, and that have no event. It is advice unless other nodes have logged their ends.
 void WarnOfSilentNodes(const EventStream& events, refine::CheckResult& result);
 
 inline constexpr trace::AuditCap kUnlistedSpecsCap{100, "specifications that no header lists",

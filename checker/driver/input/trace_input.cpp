@@ -10,6 +10,7 @@
 #include "checker/driver/log/line_use.h"
 #include "checker/driver/log/log_fields.h"
 #include "checker/driver/log/log_lines.h"
+#include "checker/load/ignored_files.h"
 #include "checker/load/spec_choice.h"
 #include "checker/os/interrupt.h"
 #include "checker/os/worker_pool.h"
@@ -112,6 +113,7 @@ TraceInput::Opened TraceInput::Open(Specs specs) {
   if (!failure) {
     trace::file::ReaderOptions& reader = reading_.lanes.reader;
     reader.reads_field = FieldsReadBy(mappings());
+    reader.ignored_files = load::ReadIgnoredFiles(mappings().All());
     reader.late_lines->are_all_steps = mappings().Defines("EntityTick");
     reader.keeps_stamps = reader.keeps_stamps || reader.reads_field(std::string(trace::file::kLineTimeField));
     if (reader.is_foreign)

@@ -11,6 +11,7 @@
 #include "checker/driver/log/mixed_fields.h"
 #include "checker/eval/evaluator.h"
 #include "checker/eval/log_source.h"
+#include "checker/load/ignored_files.h"
 #include "checker/observe/event_value.h"
 #include "checker/observe/observer.h"
 #include "tla/resolve/expr_parts.h"
@@ -118,6 +119,8 @@ class LogLinesReader final : public program::LogSource {
   }
 
   void AddLaterParts(const std::vector<std::string>& paths) { reading_.log.later_parts = paths; }
+
+  void IgnoreFiles(std::optional<std::vector<std::string>> patterns) { reading_.ignored_files = std::move(patterns); }
 
   // Under LogFields the check reads the lines verbatim too.
   void UseCache(std::shared_ptr<trace::file::LogCache> cache, bool has_log_fields) {
@@ -274,6 +277,7 @@ std::shared_ptr<const program::Program> WithLogLines(std::shared_ptr<const progr
   const auto reader = std::make_shared<LogLinesReader>(program, path, *used_count, LineUse(module), PlaceFields(module),
                                                        observe::ValueReader(names), options);
   reader->AddLaterParts(later_parts);
+  reader->IgnoreFiles(load::ReadIgnoredFiles({&module}));
   with_log->log = reader;
   if (shared == nullptr) return with_log;
   reader->UseCache(shared->cache, module.FindDefinition("LogFields").has_value());

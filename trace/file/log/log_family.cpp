@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <array>
+#include <chrono>
 #include <string_view>
 
 namespace kelpie::trace::file {
@@ -39,6 +40,16 @@ bool RemoveRotationWord(std::string& stem) {
 }
 
 }  // namespace
+
+std::optional<std::int64_t> DayOfName(const std::string& name) {
+  const std::size_t at = FindNameDate(name);
+  if (at == std::string::npos) return std::nullopt;
+  std::string digits = name.substr(at, 10);
+  std::erase_if(digits, [](char c) { return c < '0' || c > '9'; });
+  const auto number = [&](std::size_t from, std::size_t size) { return std::stoi(digits.substr(from, size)); };
+  const std::chrono::year_month_day date = std::chrono::year(number(0, 4)) / number(4, 2) / number(6, 2);
+  return date.ok() ? std::optional<std::int64_t>(std::chrono::sys_days(date).time_since_epoch().count()) : std::nullopt;
+}
 
 std::string ExtensionOf(const std::string& name) {
   const std::size_t dot = name.rfind('.');

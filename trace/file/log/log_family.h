@@ -20,6 +20,9 @@ struct FamilyName {
 // Requires: the name has no suffix of a compression.
 [[nodiscard]] FamilyName FamilyNameOf(const std::string& name);
 
+// The day of the date in a name, counted from some fixed day.
+[[nodiscard]] std::optional<std::int64_t> DayOfName(const std::string& name);
+
 // ".log" of app.1.log, and nothing of app.log.1.
 [[nodiscard]] std::string ExtensionOf(const std::string& name);
 

@@ -1,7 +1,6 @@
 #include "trace/file/log/log_folder.h"
 
 #include <algorithm>
-#include <array>
 #include <filesystem>
 #include <map>
 #include <optional>
@@ -15,6 +14,7 @@
 #include "trace/file/log/log_cache.h"
 #include "trace/file/log/log_family.h"
 #include "trace/file/log/log_parts.h"
+#include "trace/file/log/related_logs.h"
 #include "trace/file/log/stamp_order.h"
 #include "trace/file/run.h"
 #include "trace/file/trace_reader.h"
@@ -29,10 +29,9 @@ using LogPath = std::filesystem::path;
 
 constexpr const char* kNoOverlap = " do not overlap in time, and so may be parts of one log";
 
-bool MayBeLogName(std::string_view name) {
-  const auto is_end = [name](std::string_view end) { return name.ends_with(end); };
-  constexpr std::array<std::string_view, 5> kOtherEnds = {".tla", ".cfg", ".md", ".html", ".xml"};
-  return !name.starts_with('.') && std::ranges::none_of(kOtherEnds, is_end);
+bool IsEmptyFile(const std::string& path) {
+  std::error_code ignored;
+  return std::filesystem::is_empty(path, ignored);
 }
 
 // What the beginning of a file says about its origin. A file that cannot be read says nothing; its reader reports why.
@@ -88,7 +87,7 @@ class LogLister {
       : folder_(std::move(folder)), options_(options), step_times_(options, ignored) {}
 
   Result<Logs> List() {
-    PartsByLog chosen = Choose(LogPartsIn(folder_));
+    PartsByLog chosen = Choose(WithoutIgnored(LogPartsIn(folder_)));
     std::map<std::string, int> stems;
     std::vector<Guess> guessed;
     for (const auto& [name, parts] : chosen) ++stems[StemOf(name)];
@@ -105,11 +104,7 @@ class LogLister {
       const LogOrigin origin = OriginOf(log.path, log.options);
       if (origin.has_header) continue;
       log.options.log.is_node = !origin.names_node && !origin.has_ids;
-      const auto is_empty = [](const std::string& part) {
-        std::error_code ignored;
-        return std::filesystem::is_empty(part, ignored);
-      };
-      if (log.options.log.is_node && !std::ranges::all_of(PathsOf(log), is_empty))
+      if (log.options.log.is_node && !std::ranges::all_of(PathsOf(log), IsEmptyFile))
         guessed.push_back({name, FamilyNameOf(name), logs_.all.size() - 1});
       log.options.log.name = log.options.log.is_node && stems[StemOf(name)] == 1 ? StemOf(name) : name;
     }
@@ -296,6 +291,17 @@ class LogLister {
   static std::string StemOf(const std::string& name) { return IsLogName(name) ? LogPath(name).stem().string() : name; }
   [[nodiscard]] std::string PathOf(const LogPart& part) const { return (LogPath(folder_) / part.file).string(); }
 
+  [[nodiscard]] PartsByLog WithoutIgnored(PartsByLog all) const {
+    if (!options_.ignored_files) return all;
+    for (auto& [name, parts] : all) {
+      std::erase_if(parts, [&, &log = name](const LogPart& part) {
+        return MatchesFileName(*options_.ignored_files, log) || MatchesFileName(*options_.ignored_files, part.file);
+      });
+    }
+    std::erase_if(all, [](const auto& log) { return log.second.empty(); });
+    return all;
+  }
+
   [[nodiscard]] PartsByLog Choose(PartsByLog all) const {
     PartsByLog own;
     bool is_run = !options_.is_foreign;
@@ -315,8 +321,12 @@ class LogLister {
     if (is_run && !own.empty()) return own;
     const bool is_any_named = std::any_of(all.begin(), all.end(), [](const auto& log) { return IsLogName(log.first); });
     const bool takes_any_name = !is_any_named && options_.is_foreign;
-    std::erase_if(all,
-                  [&](const auto& log) { return takes_any_name ? !MayBeLogName(log.first) : !IsLogName(log.first); });
+    std::erase_if(all, [&](const auto& log) {
+      if (IsLogName(log.first)) return false;
+      const auto has_content = [this](const LogPart& part) { return !IsEmptyFile(PathOf(part)); };
+      const bool is_declared = options_.ignored_files && std::ranges::any_of(log.second, has_content);
+      return !(takes_any_name || is_declared) || !MayBeLog(PathOf(log.second.back()));
+    });
     for (auto& [name, parts] : own) all[name] = std::move(parts);
     return all;
   }
@@ -345,6 +355,7 @@ class LogLister {
       const std::int64_t next = std::max<std::int64_t>(older.number, 0) + 1;
       if (is_rising && part.number > next) missing = next;
       if (!is_rising && older.number > std::max<std::int64_t>(part.number, 0) + 1) missing = older.number - 1;
+      if (missing < 0) missing = FindMissingIndex(older, part);
       if (missing < 0) continue;
       logs_.warnings.push_back({DoubtKind::kMissingPart,
                                 {.file = PathOf(older)},
@@ -369,6 +380,7 @@ std::string ListingKey(const std::string& folder, const ReaderOptions& options) 
                           stamps != nullptr && stamps->is_declared && !stamps->stated_clock,
                           stamps != nullptr && stamps->separates_processes})
     key += flag ? '1' : '0';
+  if (options.ignored_files) key += Joined(*options.ignored_files, "/") + "//";
   return key + folder;
 }
 
@@ -399,6 +411,15 @@ Result<Logs> ListLogs(const std::string& path, const ReaderOptions& options) {
   }
   Result<std::vector<std::string>> files = Follower::ListFiles(options.wait, path);
   if (!files.ok()) return files.TakeError();
+  if (options.ignored_files && std::filesystem::is_directory(path, ignored)) {
+    std::erase_if(*files, [&](const std::string& file) { return MatchesFileName(*options.ignored_files, file); });
+    if (files->empty()) {
+      return Error{.kind = ErrorKind::kEmptyRun,
+                   .place = {.file = path},
+                   .message = "IgnoredFiles matches every log of the folder",
+                   .hint = "narrow its patterns"};
+    }
+  }
   Logs logs;
   for (std::string& file : *files) {
     Log& log = logs.all.emplace_back(Log{std::move(file), options});
@@ -424,11 +445,12 @@ std::optional<ReadWarning> SuspectPartsBySteps(const std::string& folder, const 
 
 ReadWarnings UnreadEntriesOnce(const std::vector<std::string>& paths, const std::set<std::string>& read,
                                const ReaderOptions& options) {
-  if (!options.cache || paths.size() != 1) return UnreadEntries(paths, read);
-  std::string key = "unread " + paths.front();
+  const std::vector<std::string> ignored = options.ignored_files.value_or(std::vector<std::string>());
+  if (!options.cache || options.wait || paths.size() != 1) return UnreadEntries(paths, read, ignored);
+  std::string key = "unread " + Joined(ignored, "/") + "//" + paths.front();
   for (const std::string& file : read) key.append(1, '\0').append(file);
   std::shared_ptr<const Logs> known = options.cache->FindListing(key);
-  if (!known) known = std::make_shared<const Logs>(Logs{.warnings = UnreadEntries(paths, read)});
+  if (!known) known = std::make_shared<const Logs>(Logs{.warnings = UnreadEntries(paths, read, ignored)});
   options.cache->KeepListing(key, known);
   return known->warnings;
 }

@@ -89,6 +89,22 @@ LogPart LogPartOf(const std::string& file, const std::set<std::string>& names) {
 
 }  // namespace
 
+std::int64_t FindMissingIndex(const LogPart& older, const LogPart& newer) {
+  // The day and the number that PaddedDate has given three digits.
+  const auto split = [](const std::string& date) {
+    const std::size_t joint = date.find_last_of(".-_");
+    const bool has_index = joint != std::string::npos && date.size() == joint + 4 &&
+                           IsDaySuffix(date.substr(0, joint)) &&
+                           date.find_first_not_of("0123456789", joint + 1) == std::string::npos;
+    return has_index ? std::pair(date.substr(0, joint), std::stoll(date.substr(joint + 1))) : std::pair(date, -1LL);
+  };
+  const auto [older_day, older_index] = split(older.date);
+  const auto [day, index] = split(newer.date);
+  const std::int64_t next = day == older_day ? std::max(older_index + 1, 1LL) : 1;
+  // Only a dot tells the number of a part from an hour.
+  return index > next && newer.date[day.size()] == '.' ? next : -1;
+}
+
 bool IsOwnTraceName(std::string_view name) { return EndsWithAny(name, {".ktrace", ".jsonl", ".ndjson"}); }
 bool IsLogName(std::string_view name) { return IsOwnTraceName(name) || EndsWithAny(name, {".log", ".edn", ".logfmt"}); }
 

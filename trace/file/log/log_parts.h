@@ -28,6 +28,9 @@ using PartsByLog = std::map<std::string, std::vector<LogPart>>;  // oldest first
 // Only the files whose names begin with `prefix`.
 [[nodiscard]] PartsByLog LogPartsIn(const std::string& folder, std::string_view prefix = "");
 
+// Of neighbours such as app-2024-01-31.1.log and app-2024-01-31.3.log: the first number between them. Else -1.
+[[nodiscard]] std::int64_t FindMissingIndex(const LogPart& older, const LogPart& newer);
+
 [[nodiscard]] bool IsOwnTraceName(std::string_view name);
 [[nodiscard]] bool IsLogName(std::string_view name);
 

@@ -1,6 +1,7 @@
 #include "trace/file/log/related_logs.h"
 
 #include <algorithm>
+#include <array>
 #include <filesystem>
 #include <optional>
 #include <string_view>
@@ -9,7 +10,9 @@
 
 #include "trace/file/input.h"
 #include "trace/file/log/ignored_lines.h"
+#include "trace/file/log/log_family.h"
 #include "trace/file/log/log_parts.h"
+#include "trace/file/run.h"
 #include "trace/file/sniff.h"
 
 namespace kelpie::trace::file {
@@ -116,6 +119,27 @@ std::vector<std::string> FindOlderParts(const std::string& path) {
     if (!part.is_newest()) older.push_back((file.parent_path() / part.file).string());
   }
   return older;
+}
+
+std::vector<std::string> FindPartsAfterMissingDays(const Log& log) {
+  const auto day_of = [](const std::string& path) {
+    return DayOfName(std::filesystem::path(path).filename().string());
+  };
+  std::vector<std::string> parts;
+  std::optional<std::int64_t> before = day_of(log.path);
+  for (const std::string& part : log.options.log.later_parts) {
+    const std::optional<std::int64_t> day = day_of(part);
+    if (before && day && *day > *before + 1) parts.push_back(part);
+    before = day;
+  }
+  return parts;
+}
+
+bool MayBeLog(const std::string& path) {
+  const std::string name = std::filesystem::path(path).filename().string();
+  const auto is_end = [&](std::string_view end) { return name.ends_with(end); };
+  constexpr std::array<std::string_view, 4> kOtherEnds = {".md", ".html", ".xml", ".sarif"};
+  return !name.starts_with('.') && std::ranges::none_of(kOtherEnds, is_end) && !BelongsBesideTrace(path);
 }
 
 bool HasCompressedName(const std::string& path) {

@@ -26,6 +26,10 @@ inline constexpr AuditCap kComparedLogsCap{500, "logs in one folder",
 
 // The rotated parts that lie beside the file at `path`, oldest first. Empty unless that file is the newest part.
 [[nodiscard]] std::vector<std::string> FindOlderParts(const std::string& path);
+// The later parts of a log whose names have a date that is more than a day after that of the part before.
+[[nodiscard]] std::vector<std::string> FindPartsAfterMissingDays(const Log& log);
+// Whether the file may be read as a log although it is not named like one.
+[[nodiscard]] bool MayBeLog(const std::string& path);
 // The name that all parts of its log share, such as app.log for logs/app.log.2.gz.
 [[nodiscard]] std::string LogNameOf(const std::string& path);
 [[nodiscard]] bool HasCompressedName(const std::string& path);
