@@ -265,7 +265,7 @@ eval::Status Mapping::ReadLine(const trace::Event& event, LinePlace place) {
 }
 
 void Mapping::ReadAs(const LineChoices& choices) {
-  if (choices.prefers_narrow_rules) rules_->selector.PreferNarrowBranches();
+  if (choices.preferred_rival) rules_->selector.PreferRival(*choices.preferred_rival);
   rules_->cache.Clear();
   respelled_ = choices.respelled;
 }
@@ -561,8 +561,9 @@ void Mapping::NoteTaken(const trace::Event& event, LinePlace place) {
   if (selected.front().rule == selected.back().rule) audit_->counter()->NoteHeld(selected.front().rule);
   audit_->NoteTaken(event, ClaimOfLine(event, observer_.claimed_spec()), place, is_data_read);
   if (!entities_) audit_->NoteSpellings(event, place);
-  if (selected.size() > 1 && !audit_->open_choices().has_overlap)
-    audit_->open_choices().has_overlap = rules_->selector.HasWideBranch();
+  if (selected.size() > 1) {
+    for (const std::vector<std::uint32_t>& rivals : rules_->selector.rivals()) audit_->NoteRivals(rivals);
+  }
   if (taken_[selected.front().rule] <= SimilarLines::kLinesOfRuleMax) audit_->NoteTemplate(frame_, place);
 }
 

@@ -43,12 +43,12 @@ std::optional<Alternative> WithProcessesApart(LogSurvey& survey, const Attempt& 
   }
   if (!order || order->process_field.empty()) return std::nullopt;
   order->separates_processes = true;
-  return WithMoreOrders(InStampOrder(attempt.input->corrected_reading(), *order),
-                        {trace::DoubtKind::kSharedLog,
-                         {.file = survey.path()},
-                         "processes may share a log, and their lines of one instant may have any order; by the time "
-                         "stamps and with node |-> event." +
-                             order->process_field + " in LogFields"});
+  trace::Doubt doubt(trace::DoubtKind::kSharedLog, {.file = survey.path()},
+                     "processes may share a log, and their lines of one instant may have any order; by the time "
+                     "stamps and with node |-> event." +
+                         order->process_field + " in LogFields");
+  doubt.key = order->process_field;
+  return WithMoreOrders(InStampOrder(attempt.input->corrected_reading(), *order), std::move(doubt));
 }
 
 std::optional<Alternative> WithoutCopies(LogSurvey& survey, const Attempt& attempt) {
@@ -121,9 +121,9 @@ std::optional<Alternative> WithOlderParts(LogSurvey& survey, const Attempt& atte
 }  // namespace
 
 std::span<const Guess> AllGuesses() {
-  static constexpr std::array<Guess, 9> kGuesses = {WithProcessesApart, WithoutCopies,   WithoutResentLines,
-                                                    WithOlderParts,     InOneZone,       OnAnotherDay,
-                                                    WithLooserStamps,   WithNarrowRules, WithPlainSpellings};
+  static constexpr std::array<Guess, 8> kGuesses = {WithProcessesApart, WithoutCopies,     WithoutResentLines,
+                                                    WithOlderParts,     InOneZone,         OnAnotherDay,
+                                                    WithLooserStamps,   WithPlainSpellings};
   return kGuesses;
 }
 
@@ -147,14 +147,16 @@ std::vector<trace::file::Log> LogsThatMayBeCopies(LogSurvey& survey, const Attem
 Alternative WithWholeSets(const std::vector<LoggedSet>& sets, std::size_t index, const Attempt& attempt) {
   Reading reading = attempt.input->corrected_reading();
   std::string sizes;
+  std::string cure = "state all elements of the set, in the model file or as in";
   for (const LoggedSet& set : sets) {
     if (set.padded.empty()) continue;
     reading.constants.push_back(set.name + "=" + set.padded);
+    cure += " --constant '" + reading.constants.back() + "'";
     sizes += (sizes.empty() ? "" : ", and ") + set.name + " " + std::to_string(set.size) + " of the " +
              std::to_string(set.model_size) + " elements that it has in " + FileNameOf(set.model_file);
   }
   return {std::move(reading),
-          {trace::DoubtKind::kSmallerSet, "the log gives " + sizes + "; with all of them"},
+          trace::Doubt(trace::DoubtKind::kSmallerSet, "the log gives " + sizes + "; with all of them").WithCure(cure),
           [index](std::size_t one, const refine::CheckResult&, const refine::CheckResult&) { return one == index; }};
 }
 

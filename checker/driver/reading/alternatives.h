@@ -18,6 +18,8 @@
 
 namespace kelpie::driver {
 
+class SecondCheck;  // second_check.h
+
 struct Alternative {
   Reading reading;
   trace::Doubt doubt;  // as CompareVerdicts takes it
@@ -47,8 +49,9 @@ void DoubtUnknownZone(LogSurvey& survey, Attempt& attempt);
 // A sorted log in which the steps with equal stamps may be reversed, or in which one hour may have happened twice.
 [[nodiscard]] std::optional<Alternative> WithLooserStamps(LogSurvey& survey, const Attempt& attempt);
 
-// Any of the rules that take a line may explain it. Here only the most specific ones may.
-[[nodiscard]] std::optional<Alternative> WithNarrowRules(LogSurvey& survey, const Attempt& attempt);
+// Any of the rules that take a line by different conditions may explain it. Raises `overlapping-rules` for a pass that
+// needs a certain one of them. `second` is null if the log cannot be checked again; then each such pass gets the doubt.
+void DoubtOverlappingRules(const SecondCheck* second, Attempt& attempt);
 
 // `ann.` and 41.0 are other values than `ann` and 41. Here they are the same, if the log has both spellings.
 [[nodiscard]] std::optional<Alternative> WithPlainSpellings(LogSurvey& survey, const Attempt& attempt);

@@ -31,7 +31,7 @@ void DoubtCappedGuesses(LogSurvey& survey, Attempt& attempt) {
   const observe::OpenChoices& choices = attempt.open_choices;
   if (kSpellingsCap.IsReached(choices.spellings.size()))
     raise(kSpellingsCap, "write each value in one way, or read the field with Captures");
-  if (survey.pipe_copy() && survey.pipe_copy()->is_capped() && (choices.has_overlap || !choices.spellings.empty()))
+  if (survey.pipe_copy() && survey.pipe_copy()->is_capped() && !choices.spellings.empty())
     raise(PipeCopy::kBytesCap, "check the log as a file");
   if (trace::file::kComparedLogsCap.IsReached(LogsThatMayBeCopies(survey, attempt).size()))
     raise(trace::file::kComparedLogsCap, "confirm the nodes with node |-> LineFile in LogFields");

@@ -35,7 +35,7 @@ Attempt RunEngine(const Engine& engine, std::unique_ptr<TraceInput> input) {
   for (const SpecSide& side : attempt.sides) {
     if (!side.mapping) continue;
     observe::OpenChoices& choices = side.mapping->audit().open_choices();
-    attempt.open_choices.has_overlap = attempt.open_choices.has_overlap || choices.has_overlap;
+    attempt.open_choices.rivals.insert(choices.rivals.begin(), choices.rivals.end());
     attempt.open_choices.spellings.merge(choices.spellings);
   }
   if (const auto& order = input->reading().lanes.reader.stamp_order) {

@@ -4,11 +4,14 @@
 #include <set>
 #include <string>
 #include <utility>
+#include <vector>
 
 #include "checker/driver/reading/alternatives.h"
 #include "checker/driver/reading/second_check.h"
+#include "checker/report/phrases.h"
 #include "trace/value/doubt_kind.h"
 #include "trace/value/printable.h"
+#include "trace/value/text.h"
 
 namespace kelpie::driver {
 
@@ -37,18 +40,39 @@ std::set<observe::Spelling> FindTwins(const observe::OpenChoices& choices, Event
 
 }  // namespace
 
-// The other reading only takes behaviors away, so it can change nothing but a pass.
-std::optional<Alternative> WithNarrowRules(LogSurvey& survey, const Attempt& attempt) {
-  if (!attempt.open_choices.has_overlap || !HasResult(attempt, Conforms) || survey.finished_path().empty())
-    return std::nullopt;
-  Reading reading = attempt.input->corrected_reading();
-  reading.line_choices.prefers_narrow_rules = true;
-  return Alternative{
-      std::move(reading),
-      {trace::DoubtKind::kOverlappingRules,
-       "rules with different conditions take the same lines, and any of them may explain such a line; with only the "
-       "most specific rule"},
-      [](std::size_t, const refine::CheckResult& own, const refine::CheckResult&) { return Conforms(own); }};
+// The other readings only take behaviors away, so they can change nothing but a pass.
+void DoubtOverlappingRules(const SecondCheck* second, Attempt& attempt) {
+  constexpr std::size_t kNamedMax = 10;
+  if (attempt.open_choices.rivals.empty() || !HasResult(attempt, Conforms)) return;
+  std::size_t rival_count = 0;
+  std::vector<std::string> groups;
+  for (const auto& [nodes, spans] : attempt.open_choices.rivals) {
+    rival_count = std::max(rival_count, spans.size());
+    const auto place_of = [&](const tla::Span& span) { return report::PlaceText(*attempt.cases[0].sources, span); };
+    groups.push_back(trace::Joined(spans, " and ", place_of));
+  }
+  const std::string cause = "rules with different conditions take one line, and any of them may explain it: " +
+                            trace::JoinedAtMost(groups, kNamedMax);
+  std::vector<refine::CheckResult*> open;
+  for (report::CheckCase& c : attempt.cases) open.push_back(Conforms(c.result) ? &c.result : nullptr);
+  for (std::size_t position = 0; second != nullptr && position < rival_count; ++position) {
+    Reading reading = attempt.input->corrected_reading();
+    reading.line_choices.preferred_rival = position;
+    const std::vector<report::CheckCase> others = second->Under(std::move(reading));
+    const std::string meant = position == 0 ? "the first" : position + 1 == rival_count ? "the last" : "another";
+    for (std::size_t i = 0; i < open.size(); ++i) {
+      const refine::CheckResult& other = Counterpart(others, i);
+      // Under a rule that takes any line, no line may show a step.
+      if (open[i] == nullptr || Conforms(other) || other.bad_input) continue;
+      trace::Doubt doubt(trace::DoubtKind::kOverlappingRules, cause);
+      doubt.message.append("; with only ").append(meant).append(" of such rules");
+      CompareVerdicts(*std::exchange(open[i], nullptr), other, std::move(doubt));
+    }
+    if (std::ranges::count(open, nullptr) == std::ssize(open)) return;
+  }
+  for (refine::CheckResult* const result : open) {
+    if (second == nullptr && result != nullptr) result->AddDoubt({trace::DoubtKind::kOverlappingRules, cause});
+  }
 }
 
 std::optional<Alternative> WithPlainSpellings(LogSurvey& survey, const Attempt& attempt) {

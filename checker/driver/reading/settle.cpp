@@ -14,6 +14,7 @@
 #include "checker/driver/log/log_fields.h"
 #include "checker/driver/reading/alternatives.h"
 #include "checker/driver/reading/capped_guesses.h"
+#include "checker/driver/reading/declarations.h"
 #include "checker/driver/reading/finished_log.h"
 #include "checker/driver/reading/ignored_stamps.h"
 #include "checker/driver/reading/log_gaps.h"
@@ -115,6 +116,7 @@ class Settlement {
       SuspectOnlyPartsWithSteps(survey_, attempt);
       if (is_by_entity && attempt.input->is_complete_file()) ReadEntitiesAgain(attempt);
       DoubtUnknownZone(survey_, attempt);
+      if (options_.at == 0) DoubtOverlappingRules(nullptr, attempt);
       return attempt;
     }
     DoubtCappedGuesses(survey_, attempt);
@@ -122,6 +124,7 @@ class Settlement {
       if (const std::optional<Alternative> alternative = guess(survey_, attempt)) Compare(*alternative, attempt);
     }
     DoubtUnknownZone(survey_, attempt);
+    DoubtOverlappingRules(survey_.finished_path().empty() ? nullptr : &second_, attempt);
     if (!survey_.may_check_again()) return attempt;
     SuspectOnlyPartsWithSteps(survey_, attempt);
     ReportFurthestReading(attempt);

@@ -2,6 +2,8 @@
 
 #include <algorithm>
 #include <cstdlib>
+#include <iterator>
+#include <sstream>
 #include <utility>
 
 #include "checker/observe/audit/captured_keys.h"
@@ -10,6 +12,7 @@
 #include "tla/resolve/expr_parts.h"
 #include "trace/value/digest.h"
 #include "trace/value/doubt_kind.h"
+#include "trace/value/text.h"
 
 namespace kelpie::observe {
 
@@ -300,9 +303,17 @@ MappingAudit::Rows MappingAudit::Save() {
   for (const auto& [shape, line] : similar_.tables().taken) add_line("taken", std::to_string(shape), line);
   for (const auto& [shape, line] : similar_.tables().ignored) add_line("ignored", std::to_string(shape), line);
   for (const auto& [kind, line] : similar_.tables().misspelled) add_line("misspelled", kind, line);
-  // A checkpoint gets no other reading, but the threads of a check by entity report through this row.
-  if (open_choices_.has_overlap) rows.push_back({"overlap"});
+  for (const auto& [nodes, spans] : open_choices_.rivals)
+    rows.push_back({"rivals", trace::Joined(nodes, " ", [](std::uint32_t node) { return std::to_string(node); })});
   return rows;
+}
+
+void MappingAudit::NoteRivals(const std::vector<std::uint32_t>& nodes) {
+  const auto [entry, is_new] = open_choices_.rivals.try_emplace(nodes);
+  for (std::size_t i = 0; is_new && i < nodes.size() && nodes[i] < formula_.nodes.size(); ++i) {
+    const MappingFormula::Node& node = formula_.nodes[nodes[i]];
+    entry->second.push_back(node.disjunct.is_known() ? node.disjunct : states_.module().expr(node.expr).span);
+  }
 }
 
 void MappingAudit::Restore(const Rows& rows) {
@@ -323,7 +334,10 @@ void MappingAudit::Restore(const Rows& rows) {
       ComparisonCounter::RuleUse& use = counter_->rule_uses()[NumberInRow(key)];
       use = std::max(use, static_cast<ComparisonCounter::RuleUse>(NumberInRow(row[2])));
     }
-    if (table == "overlap") open_choices_.has_overlap = true;
+    if (table == "rivals") {
+      std::istringstream numbers(key);
+      NoteRivals({std::istream_iterator<std::uint32_t>(numbers), {}});
+    }
     RestoreSimilarLine(row, similar_.tables());
   }
 }

@@ -54,6 +54,8 @@ class MappingAudit {
   void NoteIgnored(const eval::State& frame, const trace::Claim& claim, const std::string& kind, LinePlace place);
   // The fields that the mapping may read, and whose values have a plainer spelling.
   void NoteSpellings(const trace::Event& event, LinePlace place);
+  // As BranchSelector::rivals has them.
+  void NoteRivals(const std::vector<std::uint32_t>& nodes);
   [[nodiscard]] OpenChoices& open_choices() { return open_choices_; }
   // Takes the comparisons that the conditions have made for a line.
   void NoteComparisons();

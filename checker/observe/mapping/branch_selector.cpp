@@ -7,8 +7,8 @@
 #include <utility>
 
 #include "checker/eval/scoped_value.h"
-#include "checker/observe/mapping/specificity.h"
 #include "checker/value/value_order.h"
+#include "tla/resolve/expr_parts.h"
 #include "trace/value/line_template.h"
 
 namespace kelpie::observe {
@@ -28,6 +28,24 @@ std::string KindOfField(const std::string& name, const eval::Value& value) {
   const std::string kind = text.find(' ') != std::string_view::npos ? trace::TemplateOf(text) : "";
   if (kind.find('*') == std::string::npos) return name + " = " + eval::ShortText(value);
   return name + " like " + eval::ToString(eval::Value::String(kind));
+}
+
+// Equal for conditions that are written alike.
+std::string ConditionSignature(const resolve::ResolvedSpec& module, const MappingFormula::Node& condition) {
+  std::string signature = condition.is_negated ? "~" : "";
+  std::set<std::uint32_t> entered;
+  for (std::vector<ExprId> open = {condition.expr}; !open.empty();) {
+    const resolve::Expr& e = module.expr(open.back());
+    open.pop_back();
+    for (const std::int64_t number : {static_cast<std::int64_t>(e.kind), static_cast<std::int64_t>(e.builtin),
+                                      e.integer, std::int64_t{e.variable.index}, std::int64_t{e.constant.index}})
+      signature.append(std::to_string(number)).append(" ");
+    signature.append(e.text).append("\n");
+    if (e.kind == resolve::ExprKind::kApply && entered.insert(e.definition.index).second)
+      open.push_back(module.definition(e.definition).body);
+    resolve::ForEachPart(e, [&](ExprId part) { open.push_back(part); });
+  }
+  return signature;
 }
 
 }  // namespace
@@ -59,34 +77,37 @@ eval::Status BranchSelector::Select(const eval::State& frame, const trace::LogLi
   if (eval::Status error = EmitRules()) return error;
   lacked_ = FieldOfOtherLines();
   if (lacked_ != nullptr) branches_.clear();
-  return prefers_narrow_ && HasWideBranch() ? EmitRules() : std::nullopt;
+  return branches_.size() > 1 && SettleRivals(formula_.root) ? EmitRules() : std::nullopt;
 }
 
-// Makes each disjunct false that another true one outranks. Returns whether there was one. The counts and options
-// of a Repeat are one choice that the user offers, so it is not taken apart.
-bool BranchSelector::DropWideParts(Index index) {
+// Notes the true disjuncts that have different conditions, and makes all false but the preferred one. Returns whether
+// it made one false. The counts and options of a Repeat are one choice that the user offers, so it is not taken apart.
+bool BranchSelector::SettleRivals(Index index) {
   const MappingFormula::Node& node = formula_.nodes[index];
   if (is_result_open_ || !node.has_action || node.uses != nullptr || node.repeat_part == RepeatPart::kWhole)
     return false;
-  const auto drops = [this](Index part) { return outcomes_[part].truth == Truth::kTrue && DropWideParts(part); };
+  const auto drops = [this](Index part) { return outcomes_[part].truth == Truth::kTrue && SettleRivals(part); };
   if (node.kind != MappingFormula::Kind::kAny) return std::ranges::count_if(node.children, drops) > 0;
   std::vector<Index> disjuncts;
   ListDisjuncts(index, disjuncts);
-  std::vector<Specificity> ranks(disjuncts.size());
+  std::vector<std::set<std::string>> conditions(disjuncts.size());
+  std::vector<std::size_t> firsts;  // of the disjuncts with equal conditions, which are one rival
+  // Within a rule, a disjunct without a condition is a choice that the user offers for all its lines.
+  const auto is_rival = [&](std::size_t i) { return index == formula_.root || !conditions[i].empty(); };
   for (std::size_t i = 0; disjuncts.size() > 1 && i < disjuncts.size(); ++i) {
-    ranks[i].has_action = formula_.nodes[disjuncts[i]].has_action;
-    AddConditions(disjuncts[i], ranks[i]);
+    AddConditions(disjuncts[i], conditions[i]);
+    const auto is_alike = [&](std::size_t first) { return conditions[first] == conditions[i]; };
+    if (is_rival(i) && std::ranges::none_of(firsts, is_alike)) firsts.push_back(i);
   }
-  std::vector<Index> wide;
-  for (std::size_t i = 0; i < disjuncts.size(); ++i) {
-    // Within a rule, a disjunct without a condition is a choice that the user offers for all its lines.
-    const bool is_offered = index != formula_.root && ranks[i].condition_count == 0;
-    if (!is_offered && std::ranges::any_of(ranks, [&](const Specificity& one) { return one.Outranks(ranks[i]); }))
-      wide.push_back(disjuncts[i]);
+  if (firsts.size() < 2) return std::ranges::count_if(disjuncts, drops) > 0;
+  std::vector<std::uint32_t> rivals(firsts.size());
+  std::ranges::transform(firsts, rivals.begin(), [&](std::size_t first) { return disjuncts[first]; });
+  rivals_.insert(std::move(rivals));
+  for (std::size_t i = 0; preferred_rival_ && i < disjuncts.size(); ++i) {
+    const std::size_t preferred = firsts[std::min(*preferred_rival_, firsts.size() - 1)];
+    if (is_rival(i) && conditions[i] != conditions[preferred]) outcomes_[disjuncts[i]] = {};
   }
-  if (wide.size() == disjuncts.size()) wide.clear();  // the ranking has a cycle
-  for (const Index one : wide) outcomes_[one] = {};
-  return std::ranges::count_if(disjuncts, drops) > 0 || !wide.empty();
+  return std::ranges::count_if(disjuncts, drops) > 0 || preferred_rival_;
 }
 
 void BranchSelector::ListDisjuncts(Index index, std::vector<Index>& disjuncts) const {
@@ -98,13 +119,14 @@ void BranchSelector::ListDisjuncts(Index index, std::vector<Index>& disjuncts) c
   }
 }
 
-void BranchSelector::AddConditions(Index index, Specificity& specificity) const {
+void BranchSelector::AddConditions(Index index, std::set<std::string>& conditions) const {
   const MappingFormula::Node& node = formula_.nodes[index];
   if (node.repeat_part == RepeatPart::kBounds) return;  // they select counts, and every line has one
-  if (node.kind == MappingFormula::Kind::kCondition) specificity.Add(*states_.module().spec, node);
+  if (node.kind == MappingFormula::Kind::kCondition && node.uses->reads_event)
+    conditions.insert(ConditionSignature(*states_.module().spec, node));
   for (const Index child : node.children) {
     if (outcomes_[child].truth != Truth::kTrue) continue;
-    AddConditions(child, specificity);
+    AddConditions(child, conditions);
     if (node.kind == MappingFormula::Kind::kAny) return;  // an absorbing branch leaves the later ones undecided
     if (node.repeat_part == RepeatPart::kRounds) return;  // all rounds have the same conditions
   }

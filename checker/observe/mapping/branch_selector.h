@@ -12,6 +12,7 @@
 
 #include <cstdint>
 #include <optional>
+#include <set>
 #include <string>
 #include <vector>
 
@@ -28,8 +29,6 @@ inline constexpr std::uint32_t kNextFactor = kEndFactors + 1;
 inline constexpr std::uint32_t kBeginFactors = kEndFactors + 2;  // A \cdot B is: begin, A, next, B, end
 // With the index of a node added, in place of kBeginFactors: the factors are rounds of a Repeat (branch_plan.h).
 inline constexpr std::uint32_t kBeginRounds = kEndFactors + 3;
-
-struct Specificity;  // specificity.h
 
 class BranchSelector {
  public:
@@ -49,10 +48,10 @@ class BranchSelector {
 
   // Of the last line.
   [[nodiscard]] const std::vector<Selected>& branches() const { return branches_; }  // in the order of the rules
-  // Whether a more specific branch than one of them takes the line. Call it once at most for a line.
-  [[nodiscard]] bool HasWideBranch() { return branches_.size() > 1 && DropWideParts(formula_.root); }
-  // From now on such a branch takes no line.
-  void PreferNarrowBranches() { prefers_narrow_ = true; }
+  // Of all lines so far: the disjuncts that have taken one line by different conditions, as indices of nodes.
+  [[nodiscard]] const std::set<std::vector<std::uint32_t>>& rivals() const { return rivals_; }
+  // From now on only the rival with that position takes such a line, or the last one if there are fewer.
+  void PreferRival(std::size_t position) { preferred_rival_ = position; }
   // What set an ignored line apart: `op = "tick"`, `no op`.
   [[nodiscard]] std::string KindOfLine() const;
   // Of an ignored line for which the outer conditions of a rule hold: the inner condition that is false.
@@ -81,9 +80,9 @@ class BranchSelector {
   [[nodiscard]] bool NeedsAbsentField(Index index) const;
   [[nodiscard]] bool IsExpanded(const MappingFormula::Node& node) const;
   // These three require a true node.
-  bool DropWideParts(Index index);
+  bool SettleRivals(Index index);
   void ListDisjuncts(Index index, std::vector<Index>& disjuncts) const;
-  void AddConditions(Index index, Specificity& specificity) const;
+  void AddConditions(Index index, std::set<std::string>& conditions) const;
   eval::Status EmitRules();
   bool Emit(Index index, std::vector<Branch>& branches);
   bool EmitRounds(Index index, std::vector<Branch>& branches);
@@ -103,7 +102,8 @@ class BranchSelector {
   const eval::State* frame_ = nullptr;
   const trace::LogLine* log_ = nullptr;
   bool is_result_open_ = false;  // conditions that read an absent result are true
-  bool prefers_narrow_ = false;
+  std::optional<std::size_t> preferred_rival_;
+  std::set<std::vector<std::uint32_t>> rivals_;
   bool is_in_round_ = false;          // of Emit
   bool is_whole_event_read_ = false;  // by a true condition
   std::vector<Outcome> outcomes_;     // by node; valid for those that Decide reached

@@ -1,6 +1,6 @@
 // The choices that a mapping leaves open about a line, and how another reading of the log makes them.
 //
-//   LineChoices other{.prefers_narrow_rules = true};
+//   LineChoices other{.preferred_rival = 0};
 //   mapping.ReadAs(other);
 //
 // The audit notes which choices were open (OpenChoices), and driver/reading/alternatives.h checks the other reading.
@@ -12,7 +12,9 @@
 #include <set>
 #include <string>
 #include <utility>
+#include <vector>
 
+#include "tla/source/source.h"
 #include "trace/value/event.h"
 
 namespace kelpie::observe {
@@ -20,7 +22,8 @@ namespace kelpie::observe {
 using Spelling = std::pair<std::string, std::string>;  // a field of a line, and the text of its value
 
 struct LineChoices {
-  bool prefers_narrow_rules = false;  // of the rules that take a line, only the most specific ones may explain it
+  // Of the rules that take a line by different conditions, only the one with this position may explain it.
+  std::optional<std::size_t> preferred_rival = {};
   std::set<Spelling> respelled = {};  // these are read in their plain spelling
 };
 
@@ -31,7 +34,8 @@ struct OpenChoices {
     std::uint64_t line = 0;
   };
 
-  bool has_overlap = false;            // a rule has taken a line that a more specific one takes too
+  // The rules that have taken one line by different conditions: their nodes in the formula, and their places.
+  std::map<std::vector<std::uint32_t>, std::vector<tla::Span>> rivals;
   std::map<Spelling, Line> spellings;  // that have a plain one, each with its first line
 };
 
