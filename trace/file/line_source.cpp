@@ -478,9 +478,12 @@ void LineSource::ReadJepsenKind(Event& event) {
 
 Status LineSource::CheckCounter(const LocatedEvent& out) {
   if (!out.counter) return Status();
-  const auto [last, is_new] = counters_.try_emplace(out.event.id.node, *out.counter);
-  const std::int64_t before = std::exchange(last->second, *out.counter);
-  if (is_new || before < *out.counter) return Status();
+  const auto [last, is_new] = counters_.try_emplace(out.event.id.node);
+  const auto [before, line_before] = std::exchange(last->second, {*out.counter, out.line});
+  // LineNumber begins anew in each rotated part.
+  const bool counts_lines = out.line <= line_before && std::cmp_equal(*out.counter, out.line) &&
+                            std::cmp_equal(before, line_before) && !options_.log.later_parts.empty();
+  if (is_new || before < *out.counter || counts_lines) return Status();
   return Error{.kind = ErrorKind::kSequenceRepeat,
                .place = PlaceOf(out),
                .message = "the seq of LogFields does not increase, and the lines are read in the order of the file",

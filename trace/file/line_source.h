@@ -119,7 +119,7 @@ class LineSource final : public EventSource {
   Seen used_fields_ = 0;                // that had their reserved meaning in a line so far
   std::optional<bool> names_nodes_;
   bool names_events_ = false;
-  std::map<std::string, std::int64_t> counters_;  // the last of each node
+  std::map<std::string, std::pair<std::int64_t, std::uint64_t>> counters_;  // the last of each node, and its line
   std::map<std::string, std::pair<std::int64_t, std::uint64_t>> times_;  // the greatest of each node, and its line
   std::int64_t latest_time_ = INT64_MIN;                                 // of all nodes
   TimeDirection direction_{options_};

@@ -138,21 +138,26 @@ class MixedZones {
   }
 
   // `shift_ns`: as LikelyShift gives it.
-  [[nodiscard]] std::string ZoneText(std::int64_t shift_ns) const {
+  [[nodiscard]] std::int64_t ZoneMinutes(std::int64_t shift_ns) const {
     const StampOrder::Clock& clock = first_local_->second;
     std::int64_t zone_ns = clock.first.value - clock.first_ns;
     if (clock.first.is_cyclic()) zone_ns = trace::file::TimeBetween(0, {ClockKind::kTimeOfDay, zone_ns % kNsPerDay});
-    return trace::file::ZoneText((zone_ns - shift_ns) / kNsPerMinute);
+    return (zone_ns - shift_ns) / kNsPerMinute;
+  }
+  [[nodiscard]] std::string ZoneText(std::int64_t shift_ns) const {
+    return trace::file::ZoneText(ZoneMinutes(shift_ns));
   }
 
-  // Requires: `paths` is not empty.
-  [[nodiscard]] trace::Doubt DoubtOf(trace::DoubtKind kind, std::span<const std::string> paths,
+  // Its key is the offset of the zone that `shift_ns` stands for. Requires: `paths` is not empty.
+  [[nodiscard]] trace::Doubt DoubtOf(std::span<const std::string> paths, std::int64_t shift_ns,
                                      const std::string& rest) const {
     const std::string others = paths.size() > 1 ? " and of " + trace::JoinedAtMost(paths.subspan(1), 3) : "";
-    return {kind,
-            {.file = paths.front()},
-            "the stamps of this log" + others + " have no zone, unlike those of others, and were taken as " +
-                ZoneText(0) + rest};
+    const std::int64_t minutes = ZoneMinutes(shift_ns);
+    const auto two_digits = [](std::int64_t number) { return std::to_string(100 + std::abs(number)).substr(1); };
+    return trace::Doubt(trace::DoubtKind::kMissingZone, {.file = paths.front()},
+                        "the stamps of this log" + others +
+                            " have no zone, unlike those of others, and were taken as " + ZoneText(0) + rest)
+        .WithKey((minutes < 0 ? "-" : "+") + two_digits(minutes / 60) + ":" + two_digits(minutes % 60));
   }
 
  private:
@@ -255,9 +260,7 @@ std::optional<Alternative> InOneZone(LogSurvey& survey, const Attempt& attempt) 
   if (shift_ns == 0 || (!MayMend(*own, attempt) && !zones.OverlapMore(shift_ns))) return std::nullopt;
   StampOrder order = *own;
   for (auto& [path, clock] : order.clocks) clock.first_ns += clock.first.lacks_zone() ? shift_ns : 0;
-  trace::Doubt doubt =
-      zones.DoubtOf(trace::DoubtKind::kStampOrder, zones.LocalPaths(), "; as " + zones.ZoneText(shift_ns));
-  doubt.cure = trace::Doubt(trace::DoubtKind::kMissingZone, "").cure;
+  trace::Doubt doubt = zones.DoubtOf(zones.LocalPaths(), shift_ns, "; as " + zones.ZoneText(shift_ns));
   Alternative other = WithShiftedLogs(attempt, std::move(order), std::move(doubt), zones.OverlapMore(shift_ns));
   if (!MayMend(*own, attempt) || !zones.OverlapMore(shift_ns)) return other;
   other.counts = nullptr;  // also if it is not decided
@@ -283,11 +286,9 @@ void DoubtUnknownZone(LogSurvey& survey, Attempt& attempt) {
   if (MayTryOtherZone(survey, attempt) && !reads_line_time && zones.OverlapMore(zones.LikelyShift()) &&
       zones.FindUnconfirmed(zones.LikelyShift()).empty())
     return;
-  trace::Doubt doubt = zones.DoubtOf(trace::DoubtKind::kMissingZone, paths,
-                                     ", although they then neither begin nor end with the other logs");
-  doubt.cure += "; or give --accept-doubt " + doubt.code + " if it is " + zones.ZoneText(0);
-  const auto names_zone = [&](const trace::Doubt& one) {
-    return one.is(trace::DoubtKind::kStampOrder) && !one.is_note && one.place.file == zones.LocalPaths().front();
+  const trace::Doubt doubt = zones.DoubtOf(paths, 0, ", although they then neither begin nor end with the other logs");
+  const auto names_zone = [](const trace::Doubt& one) {
+    return one.is(trace::DoubtKind::kMissingZone) && !one.is_note;
   };
   for (report::CheckCase& c : attempt.cases) {
     const bool may_be_false = Conforms(c.result) || (may_mend && Violates(c.result));

@@ -47,10 +47,10 @@ class StampComparison {
       }
       CompareVerdicts(result, other, *late);
     } else if (has_unordered_nodes_ && !Violates(result)) {
-      const std::string advice = Violates(other) && !is_open ? ClockErrorAdvice(index) : "";
-      CompareVerdicts(result, other,
-                      {trace::DoubtKind::kStampOrder, "the nodes have no declared order, so Kelpie accepted any" +
-                                                          advice + "; in the order of the time stamps"});
+      trace::Doubt doubt(trace::DoubtKind::kStampOrder, "the nodes have no declared order, so Kelpie accepted any");
+      if (Violates(other) && !is_open) FindClockError(index, doubt);
+      doubt.message += "; in the order of the time stamps";
+      CompareVerdicts(result, other, std::move(doubt));
     }
   }
 
@@ -63,19 +63,23 @@ class StampComparison {
     return InStampOrder(reading_, std::move(order));
   }
 
-  [[nodiscard]] std::string ClockErrorAdvice(std::size_t index) const {
+  // The least one with which the log conforms becomes the key of the doubt.
+  void FindClockError(std::size_t index, trace::Doubt& doubt) const {
     std::int64_t divisor = 1'000;
     std::string too_small;
     for (const std::string seconds : {"0.001", "0.01", "0.1", "1"}) {
       const refine::Verdict verdict = Counterpart(second_.Under(ReadingWithError(scale_ / divisor)), index).verdict;
-      if (verdict == refine::Verdict::kConforms)
-        return "; the log conforms with clock_error |-> \"" + seconds + "\" in LogFields";
+      if (verdict == refine::Verdict::kConforms) {
+        doubt.message += "; the log conforms with clock_error |-> \"" + seconds + "\" in LogFields";
+        doubt.key = seconds;
+        return;
+      }
       if (verdict != refine::Verdict::kViolates) break;
       too_small = "; a pass needs clocks that differ by more than " + seconds;
       if (scale_ == kStampScale) too_small += " s";
       divisor /= 10;
     }
-    return too_small;
+    doubt.message += too_small;
   }
 
   const SecondCheck& second_;

@@ -150,8 +150,9 @@ std::string ProposeTimeFormat(std::string_view text) {
   return format.find("%d") == std::string::npos ? "" : format;
 }
 
-std::string ProposeTimeFields(const Event& line) {
-  const auto advice = [](std::string_view stamp, const std::string& time) {
+std::string ProposeTimeFields(const Event& line, TimeKeys* keys) {
+  const auto advice = [keys](std::string_view stamp, const std::string& time) {
+    if (keys != nullptr) *keys = {time, ProposeTimeFormat(stamp)};
     return "`" + PrintableLine(stamp) +
            "` looks like a time stamp in a form that is not read; if it is one, check this format and give LogFields "
            "time |-> " +

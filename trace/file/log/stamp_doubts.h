@@ -21,8 +21,13 @@ namespace kelpie::trace::file {
 
 // In the notation of strptime. Empty if the text does not look like a stamp.
 [[nodiscard]] std::string ProposeTimeFormat(std::string_view text);
+struct TimeKeys {
+  std::string time;  // an expression
+  std::string format;
+};
 // A sentence with the keys of LogFields that would read the stamp of the line. Empty if nothing looks like one.
-[[nodiscard]] std::string ProposeTimeFields(const Event& line);
+// `keys`, unless it is null, then gets them too.
+[[nodiscard]] std::string ProposeTimeFields(const Event& line, TimeKeys* keys = nullptr);
 
 // Such as UTC+5:30.
 [[nodiscard]] std::string ZoneText(std::int64_t minutes);
