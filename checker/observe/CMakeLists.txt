@@ -7,5 +7,5 @@ kelpie_room(checker/observe
           audit/captured_keys.cpp audit/field_reads.cpp audit/unread_fields.cpp audit/field_copies.cpp audit/similar_lines.cpp audit/mapping_audit.cpp
           audit/line_alterer.cpp audit/other_line.cpp audit/other_value.cpp audit/comparison_counter.cpp exchange.cpp
           mapping/formula_causes.cpp mapping/formula_inspector.cpp types/captured_groups.cpp mapping/mapped_entities.cpp
-          mapping/line_choices.cpp mapping/specificity.cpp mapping/entity_tick.cpp mapping/clock_actions.cpp
+          mapping/line_choices.cpp mapping/entity_tick.cpp mapping/clock_actions.cpp
   DEPENDS checker/eval trace/value)
