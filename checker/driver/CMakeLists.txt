@@ -20,7 +20,7 @@ kelpie_room(checker/driver
           reading/logged_sets.cpp reading/mapping_guesses.cpp reading/order_guesses.cpp reading/second_check.cpp
           expression.cpp stuck/broken_formula.cpp stuck/disabled_actions.cpp stuck/value_changes.cpp
           reading/settle.cpp reading/ignored_stamps.cpp reading/stamp_guesses.cpp reading/capped_guesses.cpp
-          reading/log_gaps.cpp
+          reading/log_gaps.cpp reading/declarations.cpp reading/first_lines.cpp
           log/time_format.cpp reading/finished_log.cpp model/formula_doubts.cpp model/missing_keys.cpp
           model/formula_conditions.cpp model/omitted_steps.cpp model/truth_bounds.cpp model/misspelt_strings.cpp
           files/late_start.cpp files/settled_paths.cpp files/unfinished_line.cpp files/unread_files.cpp

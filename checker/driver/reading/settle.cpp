@@ -72,6 +72,7 @@ class Settlement {
 
   Attempt Run() {
     Attempt attempt = CheckAllReadings();
+    ProposeDeclarations(survey_, attempt);
     const auto is_older_part = [&](const std::string& older, const std::string& newer) {
       return survey_.is_folder() && std::ranges::any_of(survey_.Logs(*attempt.input), [&](const trace::file::Log& log) {
                const std::vector<std::string>& later = log.options.log.later_parts;
