@@ -1,5 +1,4 @@
-// What a reader leaves out is a warning of every verb, and exit 2 under --strict. What release f859846 stored still
-// opens.
+// What a reader leaves out is a doubt or advice in every verb. What release f859846 stored still opens.
 #include "tests/inputs/inputs_fixture.h"
 
 namespace kelpie::cli::unread_test {
@@ -9,10 +8,16 @@ using ::testing::HasSubstr;
 
 class Unread : public InputsTest {
  protected:
-  // Every verb succeeds on the trace, names `what` in text and in JSON, and gives exit 2 under --strict.
-  void ExpectWarning(const std::string& path, const std::string& code, const std::string& what) {
+  static constexpr int kAdvice = 0;
+  static constexpr int kDoubt = 2;
+
+  // Every verb gives `exit`, and 2 under --strict, and names `what` in text and in JSON. The check passes with the
+  // codes of `accepted`, or else with `code`.
+  void ExpectWarning(int exit, const std::string& path, const std::string& code, const std::string& what,
+                     const std::string& accepted = "") {
     const std::string spec = Path("spec/S.tla");
-    ASSERT_TRUE(Exits(CheckFile(path, {"--witness", Path("witness")}), 0));
+    ASSERT_TRUE(Exits(
+        CheckFile(path, {"--witness", Path("witness"), "--accept-doubt", accepted.empty() ? code : accepted}), 0));
     const std::vector<std::pair<Verb, std::vector<std::string>>> calls = {
         {RunCheck, {path, "--spec", spec}},
         {RunCheck, {path, "--spec", spec, "--depth-first"}},
@@ -23,11 +28,11 @@ class Unread : public InputsTest {
         {trace::cli::RunTrace, {"verify", path}},
         {trace::cli::RunTrace, {"convert", path, Path("converted")}},
         {trace::cli::RunTrace, {"merge", path, "--out", Path("merged.jsonl")}},
-        {trace::cli::RunDiff, {path, path}}};
+        {trace::cli::RunDiff, {path, path, "--accept-doubt", "same-runs"}}};
     for (auto [verb, args] : calls) {
       SCOPED_TRACE(code + ": " + ::testing::PrintToString(args));
       const VerbRun text = Call(verb, args);
-      EXPECT_TRUE(Exits(text, 0, "[" + code + "]"));
+      EXPECT_TRUE(Exits(text, exit, "[" + code + "]"));
       EXPECT_THAT(text.out + text.err, HasSubstr(what));
       args.insert(args.end(), {"--strict", "--json"});
       const VerbRun strict = Call(verb, args);
@@ -51,15 +56,15 @@ TEST_F(Unread, AWholeTraceHasNoWarning) {
 }
 
 TEST_F(Unread, ALastLineThatIsCutOff) {
-  ExpectWarning(Write("t.jsonl", kBothActions + std::string(R"({"action":"IncX","updates":{"x":9})")), "cut-off",
-                "t.jsonl:3");
+  ExpectWarning(kAdvice, Write("t.jsonl", kBothActions + std::string(R"({"action":"IncX","updates":{"x":9})")),
+                "cut-off", "t.jsonl:3");
 }
 
 TEST_F(Unread, ALastFrameThatIsCutOff) {
   const std::string lines = Write("t.jsonl", kBothActions + std::string(R"({"action":"IncX"})"));
   ASSERT_TRUE(Exits(Trace({"convert", "--index-interval", "0", lines, Path("t.ktrace")}), 0));
   std::filesystem::resize_file(Path("t.ktrace"), std::filesystem::file_size(Path("t.ktrace")) - 1);
-  ExpectWarning(Path("t.ktrace"), "cut-off", "the last frame");
+  ExpectWarning(kAdvice, Path("t.ktrace"), "cut-off", "the last frame");
 }
 
 TEST_F(Unread, FilesAndSubfolders) {
@@ -67,7 +72,7 @@ TEST_F(Unread, FilesAndSubfolders) {
   const std::vector<std::string> names = {"b.json", "c.JSONL", "d.jsonl.gz", "e.itf.json", "run.json"};
   for (const std::string& name : names) Write("run/" + name, "{}");
   Write("run/more.jsonl/f.jsonl", "{}");
-  ExpectWarning(Path("run"), "unread-file", "run/b.json");
+  ExpectWarning(kDoubt, Path("run"), "unread-file", "run/b.json", "unread-file,unread-folder");
   const VerbRun run = CheckFile(Path("run"));
   for (const std::string& name : names) EXPECT_THAT(run.out, HasSubstr("run/" + name + ": the file was not read"));
   EXPECT_THAT(run.out, HasSubstr("run/more.jsonl: the subfolder was not read"));
@@ -85,17 +90,18 @@ TEST_F(Unread, PartsOfAnItfFile) {
   };
   const std::string whole = R"({"x":1,"y":2})";
   EXPECT_TRUE(Exits(CheckFile(itf(R"("loop":null,)", whole), {"--strict"}), 0));
-  ExpectWarning(itf(R"("loop":0,)", whole), "itf-loop", "`loop`");
-  ExpectWarning(itf(R"("params":["N"],)", whole), "itf-missing-parameter", "parameter N");
-  ExpectWarning(itf(R"("final":{"x":9},)", whole), "itf-unknown-field", "final");
-  ExpectWarning(itf("", R"({"y":2})"), "itf-missing-variable", "state 2 lacks x");
-  ExpectWarning(itf("", R"({"x":1,"y":2,"z":3})"), "itf-unlisted-variable", "state 2 has z");
-  ExpectWarning(itf("", R"({"x":{"#unserializable":"Nat"},"y":2})"), "itf-unserializable", "state 2");
+  ExpectWarning(kDoubt, itf(R"("loop":0,)", whole), "itf-loop", "`loop`");
+  ExpectWarning(kDoubt, itf(R"("params":["N"],)", whole), "itf-missing-parameter", "parameter N");
+  ExpectWarning(kDoubt, itf(R"("final":{"x":9},)", whole), "itf-unknown-field", "final");
+  ExpectWarning(kAdvice, itf("", R"({"y":2})"), "itf-missing-variable", "state 2 lacks x");
+  ExpectWarning(kDoubt, itf("", R"({"x":1,"y":2,"z":3})"), "itf-unlisted-variable", "state 2 has z");
+  ExpectWarning(kAdvice, itf("", R"({"x":{"#unserializable":"Nat"},"y":2})"), "itf-unserializable", "state 2");
 }
 
 TEST_F(Unread, FieldsOfANewerVersion) {
   const std::string header = "{\"header\":{\"format\":\"kelpie.trace/1.1\"}}\n";
-  ExpectWarning(Write("t.jsonl", header + kBothActions + R"({"action":"IncX","new":1})"), "unknown-fields", "1.1");
+  ExpectWarning(kDoubt, Write("t.jsonl", header + kBothActions + R"({"action":"IncX","new":1})"), "unknown-fields",
+                "1.1");
 }
 
 TEST_F(Unread, ManyWarningsOfOneKindAreCounted) {
