@@ -9,6 +9,9 @@
 
 #include "checker/base/assert.h"
 #include "checker/driver/entity_options.h"
+#include "checker/driver/files/late_start.h"
+#include "checker/driver/files/unfinished_line.h"
+#include "checker/driver/files/unread_files.h"
 #include "checker/driver/input/read_warnings.h"
 #include "checker/driver/input/search_history.h"
 #include "checker/driver/log/log_fields.h"
@@ -72,6 +75,9 @@ class Settlement {
 
   Attempt Run() {
     Attempt attempt = CheckAllReadings();
+    OfferIgnoredFiles(survey_, attempt);
+    DoubtUnfinishedLine(survey_, attempt);
+    DoubtLateStart(survey_, attempt);
     ProposeDeclarations(survey_, attempt);
     const auto is_older_part = [&](const std::string& older, const std::string& newer) {
       return survey_.is_folder() && std::ranges::any_of(survey_.Logs(*attempt.input), [&](const trace::file::Log& log) {
@@ -129,7 +135,6 @@ class Settlement {
     if (!survey_.may_check_again()) return attempt;
     SuspectOnlyPartsWithSteps(survey_, attempt);
     ReportFurthestReading(attempt);
-    if (!is_by_entity) NoteRotatedStart(attempt);
     for (std::size_t i = 0; i < attempt.cases.size(); ++i) CompareSets(i, attempt);
     return attempt;
   }
@@ -330,22 +335,6 @@ class Settlement {
     const bool has_moved =
         must_sort && !is_by_entity && other.input->reading().lanes.reader.late_lines->lateness_ns > 0;
     if (has_moved || !RefusesCheckpoint(other)) attempt = std::move(other);
-  }
-
-  // Nothing in a log shows that rotation has deleted its oldest part, so there is no other reading to check.
-  void NoteRotatedStart(Attempt& attempt) {
-    if (!survey_.is_folder() || options_.maps.empty() || attempt.has_header || attempt.is_start_assumed) return;
-    const auto is_rotated = [](const trace::file::Log& log) { return !log.options.log.later_parts.empty(); };
-    for (report::CheckCase& c : attempt.cases) {
-      if (!ViolatesByOrder(c.result)) continue;
-      const std::vector<trace::file::Log>& logs = survey_.Logs(*attempt.input);
-      const auto rotated = std::ranges::find_if(logs, is_rotated);
-      if (rotated == logs.end()) return;
-      c.result.AddDoubt({trace::DoubtKind::kLateStart,
-                         {.file = rotated->path},
-                         "this is the oldest part of a rotated log, and was taken for the beginning of the run; if "
-                         "rotation has deleted older parts, keep more of them or give --start"});
-    }
   }
 
   const Engine& engine_;
