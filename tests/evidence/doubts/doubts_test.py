@@ -16,11 +16,11 @@ class Doubts(EvidenceTest):
         result = self.check_json(exit_code, "t.jsonl", "--spec", "Lock.tla", *options)
         return [(doubt["code"], doubt["fails_strict"]) for doubt in result["doubts"]]
 
-    def test_the_manual_lists_every_code_under_its_effect(self):
+    def test_the_manual_lists_every_code_under_its_class(self):
         table = (SOURCE / "trace/value/doubt_kinds.def").read_text()
         rows = re.findall(r'^KELPIE_DOUBT\(\w+, "([\w-]+)", (\w+),', table, re.MULTILINE)
-        sections = (SOURCE / "docs/doubts.md").read_text().split("\n## Notes")
-        listed = [(code, effect) for section, effect in zip(sections, ("kMayHide", "kNote"))
+        sections = re.split(r"\n## (?:The doubts|Advice|Notes)\n", (SOURCE / "docs/doubts.md").read_text())[1:]
+        listed = [(code, effect) for section, effect in zip(sections, ("kDoubt", "kAdvice", "kNote"))
                   for cell in re.findall(r"^\| (`.*?) \|", section, re.MULTILINE)
                   for code in re.findall(r"`([\w-]+)`", cell)]
         self.assertGreater(len(rows), 40)
