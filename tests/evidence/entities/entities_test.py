@@ -194,7 +194,10 @@ class Lives(EntityTest):
             self.assertEqual(self.failures(0), [])
             self.assertIn("assumed-entity", self.text)
 
-    def test_entity_start_may_be_limited_to_the_first_lines(self):
+    def test_entity_start_must_be_limited_to_the_first_lines(self):
+        for other in ("TRUE", 'event.op # "submit"', "LineNumber > 0"):
+            self.use(KEYS + f"EntityStart == TypeOK /\\ {other}\n", "a finish")
+            self.assertIn("/\\ LineNumber <= 1000", self.check(3, "t.log", *CHECK))
         self.use(KEYS + "EntityStart == LineNumber <= 2 /\\ TypeOK\n", "a finish, b finish, c finish")
         self.assertEqual([failure[:2] for failure in self.failures(1)], [("c", 3)])
 

@@ -329,7 +329,7 @@ class ShardTest(EntityTest):
             lines = []
             while lives := [life for life in lives if life]:
                 lines.append(draw.choice(lives).pop(0))
-            self.write(mapping(ENTITIES + draw.choice(["", START]) + RULES, extends="Job"),
+            self.write(mapping(ENTITIES + draw.choice(["", START]) + RULES, extends="Job, Kelpie"),
                        {"a.log": json_lines(lines), "known": f"{TOO_LARGE}\n{NOT_OPEN}\n"})
             options = [["--strict"], ["--accept", "known"], ["--config", "Live.cfg"], ["--coverage"],
                        ["--accept-doubt", "unused-rule"]]

@@ -239,7 +239,7 @@ class EntityStartsTest(EvidenceTest):
 EntityStart == LineNumber < 9999 /\ purse \in [{"a", "b"} -> [left : Nat, owner : STRING]] /\ tags \in SUBSET (1..9)
 Mapping == \/ event.op = "pay" /\ Pay(event.p, event.n)
            \/ event.op = "by" /\ By(event.p, event.n)
-           \/ event.op = "tag" /\ Tag(event.n)""", extends="Purse"), {"Purse.tla": r"""---- MODULE Purse ----
+           \/ event.op = "tag" /\ Tag(event.n)""", extends="Purse, Kelpie"), {"Purse.tla": r"""---- MODULE Purse ----
 EXTENDS Naturals
 VARIABLES purse, tags
 Init == purse = [p \in {"a", "b"} |-> [left |-> 0, owner |-> ""]] /\ tags = {}
@@ -311,8 +311,8 @@ Next == \E p \in {"a", "b"} : (\E n \in Nat : Pay(p, n) \/ Tag(n)) \/ \E s \in S
         self.assertIn('Hand: stage = "scanned" is false', self.check(1, *log))
 
     def test_many_finite_starts_with_a_hidden_action(self):
-        self.write(mapping("Entities == {event.id}\nEntityStart == LineNumber < 9999 /\\ n \\in 0..30000\nMapping == Up(event.k)\n",
-                           extends="Big"), {
+        self.write(mapping("Entities == {event.id}\n" + EARLY + "n \\in 0..30000\nMapping == Up(event.k)\n",
+                           extends="Big, Kelpie"), {
             "Big.tla": "---- MODULE Big ----\nEXTENDS Naturals\nVARIABLE n\nInit == n = 0\nWait == UNCHANGED n\n"
                        "Up(k) == k = n + 1 /\\ n' = k\nNext == Wait \\/ \\E k \\in 1..30001 : Up(k)\n====\n",
             "Big.cfg": "INIT Init NEXT Next\n", "x.log": json_lines([{"id": "a", "k": 500}])})

@@ -15,6 +15,9 @@ class ReleasedEntitiesTest(unittest.TestCase):
     def setUp(self):
         self.folder = Path(self.enterContext(tempfile.TemporaryDirectory()))
         shutil.copytree(Path(__file__).parents[1] / "testdata/released_orders", self.folder, dirs_exist_ok=True)
+        # The step of UPGRADING.md.
+        mapping = self.folder / "OrderLog.tla"
+        mapping.write_text(mapping.read_text().replace("/\\ NoLoss\n", "/\\ NoLoss\n  /\\ LineNumber <= 1000\n"))
 
     def run_checker(self, exit_code, *arguments):
         done = subprocess.run([CHECKER, *arguments], cwd=self.folder, text=True, capture_output=True)

@@ -222,7 +222,8 @@ Next == \E c \in Id : Buy(c)
         self.assertIn("`now' = now + 1` concerns several ids, in the hidden action Tick", text)
 
     def test_entity_start_has_to_give_a_clock_its_value(self):
-        self.write_sessions('Entities == {event.id}\nEntityStart == LineNumber < 9999 /\\ state \\in [Id -> {"active"}]', SLICED)
+        self.write_sessions('Entities == {event.id}\n'
+                            'EntityStart == LineNumber < 9999 /\\ state \\in [Id -> {"active"}]', SLICED)
         self.assertIn("does not give one known value to now", self.check(3, "a.log", "--map", "M.tla"))
 
     def test_an_inconclusive_check_says_whether_it_could_be_sliced(self):

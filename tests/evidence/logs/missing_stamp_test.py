@@ -21,7 +21,8 @@ CASES = (
     (r"Mapping == Next /\ now' > LineTime", r" /\ n' > n"),
     ("IsLate(t) == t > LineTime\nMapping == Next /\\ IsLate(now')", r" /\ n' > n"),
     (AFTER_AN_OPEN_STEP, r" /\ n > 0"),
-    ("Entities == {1}\nEntityStart == LineNumber < 9999 /\\ n = 7 /\\ now \\in Nat /\\ now > LineTime\nMapping == Count /\\ n > 6",
+    ("Entities == {1}\nEntityStart == LineNumber < 9999 /\\ n = 7 /\\ now \\in Nat /\\ now > LineTime\n"
+     "Mapping == Count /\\ n > 6",
      r" /\ now = 0"),
 )
 
