@@ -41,7 +41,14 @@ class FormulaSplitter {
     for (const ExprId conjunct : program::ConjunctsOf(*editor_.program(), formula)) {
       Parts parts = Split(conjunct, true);
       if (parts.size() == 1) parts.front().formula = conjunct;
-      for (const Part& part : parts) {
+      for (Part& part : parts) {
+        // The label keeps ConjunctsOf from taking the part apart.
+        if (part.formula != conjunct) {
+          part.formula = editor_.Add({.kind = ExprKind::kLabel,
+                                      .span = editor_.expr(conjunct).span,
+                                      .operands = {part.formula},
+                                      .fields = {"part"}});
+        }
         conjuncts.push_back(part.formula);
         offenders_.emplace(part.formula, part.offenders);
       }
@@ -55,7 +62,11 @@ class FormulaSplitter {
     if (e.kind == ExprKind::kLabel) return Split(e.operands[0], wanted);
     Parts parts;
     if (e.kind == (wanted ? ExprKind::kAnd : ExprKind::kOr)) {
-      for (const ExprId operand : e.operands) std::ranges::copy(Split(operand, wanted), std::back_inserter(parts));
+      // The junction stays, so that the part is explained as the whole formula is, and its cause has the same title.
+      for (const ExprId operand : e.operands) {
+        for (const Part& part : Split(operand, wanted))
+          parts.push_back({editor_.Add(e.kind, {Truth(wanted, e.span), part.formula}, e.span), part.offenders});
+      }
     } else if (e.kind == (wanted ? ExprKind::kForAll : ExprKind::kExists)) {
       for (const Part& part : Split(e.operands[0], wanted))
         parts.push_back({WithOperand(e, 0, part.formula), ForEachBinding(e, part.offenders)});
@@ -98,15 +109,17 @@ class FormulaSplitter {
   Parts SplitApplication(ExprId id, bool wanted) {
     const program::Program& program = *editor_.program();
     const Expr e = editor_.expr(id);
-    // A definition of a LET may read the names around it.
-    if (program.let_of.contains(e.definition.index)) return Split(editor_.Inline(id), wanted);
     const resolve::Definition original = program.spec->definition(program.Effective(e.definition));
     const auto apply = [&](ExprId body) {
       resolve::Definition definition = original;
       definition.body = body;
       Expr application = e;
       application.definition = editor_.AddDefinition(std::move(definition));
-      return editor_.Add(std::move(application));
+      const ExprId applied = editor_.Add(application);
+      // A definition of a LET may read the names around it, so its copy needs a LET too.
+      if (!program.let_of.contains(program.Effective(e.definition).index)) return applied;
+      return editor_.Add(
+          {.kind = ExprKind::kLet, .span = e.span, .operands = {applied}, .definitions = {application.definition}});
     };
     Parts parts = Split(original.body, wanted);
     for (Part& part : parts) part = {apply(part.formula), apply(part.offenders)};

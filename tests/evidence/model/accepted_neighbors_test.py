@@ -39,6 +39,7 @@ INVARIANTS = (
     r"\A w \in Who : CASE open -> TRUE [] OTHER -> Sound(w)",
     r"\A <<w, top>> \in Who \X {20} : cash[w] >= 0 /\ cash[w] <= top",
     r"~\E w \in Who : cash[w] < 0 \/ cash[w] > 20",
+    r"LET Low == \A w \in Who : Sound(w) IN Whole:: Low /\ ~open",
     r'Sound("ann") /\ Sound("bob")',
 )
 

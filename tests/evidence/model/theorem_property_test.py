@@ -48,7 +48,7 @@ class TheoremTest(EvidenceTest):
 
     def test_the_false_conjunct_is_named(self):
         self.write(lift(r"T == Spec => [](floor < 4) /\ [](floor < 2)"))
-        self.assertRegex(self.check(1, *CHECK), r"floor < 2 +FALSE")
+        self.assertRegex(self.check(1, *CHECK), r"\(floor < 2\) +FALSE")
 
     def test_a_state_predicate_checks_only_the_first_state(self):
         self.write(lift("THEOREM T == Spec => floor < 2"))
