@@ -17,6 +17,7 @@
 #include "checker/drive/session.h"
 #include "checker/driver/at_event.h"
 #include "checker/driver/live_check.h"
+#include "checker/driver/log/unknown_lines.h"
 #include "checker/driver/model/exploration_audit.h"
 #include "checker/driver/repeat/constant_repair.h"
 #include "checker/driver/settings.h"
@@ -303,7 +304,10 @@ Result<TraceResults> CheckTraces(const std::vector<std::string>& traces, const C
     return Failure("--assume-end cannot be used with --follow; check the finished log without --follow");
   return RunGuarded<TraceResults>([&] {
     TraceResults results = CheckInParallel(traces, options);
-    for (TraceResult& checked : results) WeighDoubts(options, checked);
+    for (TraceResult& checked : results) {
+      WeighDoubts(options, checked);
+      driver::RefuseUnknownLines(checked);
+    }
     return results;
   });
 }

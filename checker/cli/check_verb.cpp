@@ -20,6 +20,7 @@
 #include "checker/report/merged_coverage.h"
 #include "checker/report/required_coverage.h"
 #include "checker/report/text.h"
+#include "checker/report/unknown_lines.h"
 #include "trace/file/log/related_logs.h"
 
 namespace kelpie::cli {
@@ -251,6 +252,7 @@ int PrintStates(const std::vector<TraceResult>& results, const CheckArguments& a
     }
   }
   if (arguments.is_json) out << report::StatesAtJson(shown, exit);
+  (arguments.is_json ? err : out) << report::UnknownLinesText(results);
   return exit;
 }
 
@@ -283,6 +285,7 @@ std::optional<bool> ReportFindings(Findings& findings, CheckPlan& work, ReportFi
   out << (arguments.is_json ? json
                             : outputs.ForLog(is_project ? ci::TextSummary(*model) : FindingsText(findings), *model));
   out.flush();  // a report may go to the same file or terminal
+  (arguments.is_json ? err : out) << report::UnknownLinesText(findings.results) << std::flush;
   if (!Succeeded(arguments.check.evaluation.outside.plan->Check(), err)) return std::nullopt;
   const bool are_files_written = files.Write(findings.results, arguments.check, err);
   return outputs.Write(*model, json, err) && are_files_written;

@@ -6,7 +6,7 @@ kelpie_room(checker/driver
           input/read_warnings.cpp settings.cpp spec_side.cpp trace_check.cpp input/trace_input.cpp witness/witness_groups.cpp
           witness/witness_trace.cpp log/log_fields.cpp log/log_lines.cpp log/log_time.cpp log/operation_fields.cpp
           repeat/constant_repair.cpp repeat/step_trial.cpp repeat/repeated_check.cpp log/ambiguous_fields.cpp log/line_listing.cpp
-          log/line_steps.cpp log/other_readings.cpp log/line_use.cpp
+          log/line_steps.cpp log/other_readings.cpp log/line_use.cpp log/unknown_lines.cpp
           log/line_doubts.cpp log/mixed_fields.cpp log/unlogged_actions.cpp
           log/mapped_lines.cpp witness/witness_mapping.cpp refusal.cpp pass/sensitivity_orders.cpp
           constants/header_overrides.cpp

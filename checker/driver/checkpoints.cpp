@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "checker/load/spec_loading.h"
+#include "checker/observe/audit/unknown_kinds.h"
 #include "checker/os/interrupt.h"
 #include "trace/file/json_write.h"
 
@@ -101,7 +102,11 @@ void Checkpoints::After() {
       std::any_of(parts_.begin(), parts_.end(), [](const Part& part) { return part.checker->is_final(); });
   if (is_any_judged) return taken_.reset();
   if (taken_ && IsSettled()) Write();
-  if (!taken_ && !is_stopped_ && IsDue()) Take();
+  if (taken_ || is_stopped_ || !IsDue()) return;
+  // A resumed check would not see an unknown line again.
+  const auto has_unknown_line = [](const Part& part) { return part.mapping && !part.mapping->unknown_kinds().empty(); };
+  if (std::ranges::none_of(parts_, has_unknown_line)) return Take();
+  is_stopped_ = os::Interrupt::is_met();
 }
 
 bool Checkpoints::IsDue() {

@@ -11,6 +11,7 @@
 #include "checker/driver/input/read_warnings.h"
 #include "checker/driver/input/search_history.h"
 #include "checker/driver/log/mapped_lines.h"
+#include "checker/driver/log/unknown_lines.h"
 #include "checker/driver/pass/audits.h"
 #include "checker/driver/pass/canonical_pass.h"
 #include "checker/driver/pass/pass_basis.h"
@@ -39,10 +40,6 @@ RecoveryStop StopForOperations(const refine::EventReference& where) {
   return {RecoveryStop::kOperations, "the trace has calls and returns, refused inputs or lost events", where};
 }
 
-bool IsAtOtherLine(const refine::CheckResult& result) {
-  return result.bad_input && result.bad_input->code == "other-line";
-}
-
 CheckOptions OptionsForDivergences(const CheckOptions& given) {
   constexpr std::uint64_t kKeptSteps = 256;  // for the writers that the examples name
   CheckOptions options = ForVerdictOnly(given);
@@ -69,10 +66,10 @@ class DivergencePass {
     }
     side_ = &sides_[index];
     WatchSlowFormulas(*side_);
+    GoOnPastUnknownLines(*side_, input_.path(), input_.options());
     if (input_.options().requires_end) events_->TrackEnd(StepTestOf(sides_));
     order_ = std::make_unique<OrderEvidence>(*events_, input_.options());
     const eval::WorkLimit::Stop stop(refine::TimeLimit::StopOf(input_.options().budget.time_limit));
-    if (found_.scope == Divergences::Scope::kOtherLines) return Read(nullptr);
     const refine::SplitProgram split = refine::SplitFormulas(*side_->loaded.program);
     side_->c.program = split.program;  // the explanations name its expressions
     const SearchSettings& settings = side_->search;
@@ -81,9 +78,9 @@ class DivergencePass {
     refine::Stepper stepper(split.program, side_->constants, budget, settings.eval, settings.guards);
     const auto clock_error_ns = found_.has_one_order ? std::nullopt : events_->merged().header().clock_error_ns;
     refine::RecoveringSearch search(stepper, split, input_.header(), clock_error_ns, ProvedIndex(),
-                                    {[this](const refine::CheckResult& finding) { return Add(finding, ""); },
+                                    {[this](const refine::CheckResult& finding) { return Add(finding); },
                                      [this](const refine::CheckResult& finding) { return IsKnown(finding); }});
-    Read(&search);
+    Read(search);
     side_->c.result = search.Finish();
     side_->c.result.way = nullptr;  // its claims point into the search
     found_.counts = search.counts();
@@ -132,28 +129,27 @@ class DivergencePass {
     return Violates(result) && result.failed_at ? result.failed_at->index : 0;
   }
 
-  // Without a search it only maps the lines.
-  void Read(refine::RecoveringSearch* search) {
+  void Read(refine::RecoveringSearch& search) {
     const refine::Budget& budget = input_.options().budget;
     const std::string spec = observe::ClaimedSpec(*side_->loaded.program, input_.header());
     const refine::EventReference& where = events_->where();
     const auto feed = [&](const trace::Event& event, const observe::EventTerms& terms) {
       if (refine::IsBeyondOneOrder(event, spec) || observe::IsInputRejected(event)) {
         found_.stop = StopForOperations(where);
-      } else if (search != nullptr) {
-        search->Feed(event, where, terms);
-        if (search->stop()) found_.stop = search->stop();
+      } else {
+        search.Feed(event, where, terms);
+        if (search.stop()) found_.stop = search.stop();
       }
     };
     for (const trace::Event* event = events_->Next(); event != nullptr; event = events_->Next()) {
       order_->Note(events_->written());
       if (budget.progress != nullptr) budget.progress->set_event(where.index);
-      if (search != nullptr && found_.has_one_order && !order_->IsOneOrder()) {
+      if (found_.has_one_order && !order_->IsOneOrder()) {
         found_.stop = {RecoveryStop::kOrders, kSeveralOrders, where};
       } else if (!side_->mapper) {
         feed(*event, {});
       } else if (const EventMapper::Mapped mapped = side_->mapper->MapLine(*event, where); mapped.ok()) {
-        side_->mapping->NoteIgnored(mapped.value(), where.file, where.line);
+        side_->mapping->NoteIgnored(mapped.value(), where.file, where.line, false, where.index);
         feed(mapped.value().event, mapped.value().terms);
       } else {
         AddMappingError(mapped.error(), where);
@@ -168,13 +164,8 @@ class DivergencePass {
 
   void AddMappingError(const eval::EvalError& error, const refine::EventReference& where) {
     refine::CheckResult finding;
-    if (const observe::OtherLine* const other = side_->mapping->OtherLineOf(error)) {
-      refine::VerdictBuilder::RejectInput(finding, other->bad, where);
-      Add(finding, "no rule takes the lines with " + other->kind);
-    } else {
-      refine::VerdictBuilder::Fail(finding, error, where);
-      Add(finding, "");
-    }
+    refine::VerdictBuilder::Fail(finding, error, where);
+    Add(finding);
   }
 
   [[nodiscard]] bool IsKnown(const refine::CheckResult& finding) const {
@@ -185,13 +176,13 @@ class DivergencePass {
   }
 
   // Returns whether --accept covers the cause.
-  bool Add(const refine::CheckResult& finding, std::string title) {
+  bool Add(const refine::CheckResult& finding) {
     const refine::EventReference where = finding.failed_at.value_or(events_->where());
     const bool is_proved = where.index == ProvedIndex() && !std::exchange(has_added_proved_, true);
     report::CheckCase c = is_proved ? proved_ : side_->c;
     if (!is_proved) c.result = finding;
     // Only entities have stored files with former titles, one of which may stand for several faults.
-    if (title.empty()) title = report::PrintedTitle(report::NarrowCauseTitle(c));
+    std::string title = report::PrintedTitle(report::NarrowCauseTitle(c));
     // With a title of its own, a consequence can be accepted without the same fault at a known element.
     if (std::ranges::any_of(finding.explanations, &refine::Explanation::has_unknown_element))
       title.insert(0, "possibly a consequence: ");
@@ -250,7 +241,6 @@ void FindDivergences(Attempt& attempt, std::size_t index, Divergences& found) {
   const auto begin = std::chrono::steady_clock::now() - std::chrono::duration<double>(c.seconds);
   pass.Run(index);
   const std::chrono::duration<double> spent = std::chrono::steady_clock::now() - begin;
-  if (found.scope != Divergences::Scope::kAll) return;
   trace::Doubts doubts = AcceptDivergences(attempt, found);
   const auto other = std::ranges::find(found.causes, false, &report::EntityCause::is_accepted);
   if (Violates(c.result) && other != found.causes.begin() && (other != found.causes.end() || !found.stop)) {
@@ -261,6 +251,8 @@ void FindDivergences(Attempt& attempt, std::size_t index, Divergences& found) {
                       "this line is rejected for a cause that --accept names, so the states after it are guessed"});
     doubts.back().is_note = false;
   }
+  if (pass.side() != nullptr && pass.side()->mapping)
+    KeepUnknownLines(pass.side()->mapping->unknown_kinds(), *pass.side(), c);
   if (pass.side() != nullptr) NoteSlowFormula(*pass.side(), spent.count(), c);
   for (trace::Doubt& doubt : doubts) c.result.AddDoubt(std::move(doubt));
 }
@@ -295,23 +287,20 @@ void PlanSecondPass(const TraceInput& input, const EventStream& events, const Or
 }
 
 void AddDivergences(Attempt& attempt) {
-  const bool keeps_going = attempt.input->options().keeps_going;
+  if (!attempt.input->options().keeps_going) return;
   for (std::size_t i = 0; i < attempt.cases.size(); ++i) {
     report::CheckCase& c = attempt.cases[i];
-    if (!keeps_going && !IsAtOtherLine(c.result)) continue;
     Divergences found = c.divergences ? *c.divergences : Divergences();
     if (Conforms(c.result)) {
       for (trace::Doubt& note : AcceptDivergences(attempt, found)) c.result.AddDoubt(std::move(note));
       continue;
     }
     if (!c.divergences) continue;
-    found.scope = keeps_going ? Divergences::Scope::kAll : Divergences::Scope::kOtherLines;
-    if (IsAtOtherLine(c.result) && found.stop && found.stop->code == RecoveryStop::kOrders)
-      found = {Divergences::Scope::kOtherLines};
+    found.scope = Divergences::Scope::kAll;
     if (c.result.verdict == refine::Verdict::kInconclusive)
       found.stop = {RecoveryStop::kLimit, "the check itself is inconclusive"};
     if (!found.stop) FindDivergences(attempt, i, found);
-    if (keeps_going || found.causes.size() > 1) c.divergences = std::make_shared<const Divergences>(std::move(found));
+    c.divergences = std::make_shared<const Divergences>(std::move(found));
   }
 }
 

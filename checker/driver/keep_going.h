@@ -1,5 +1,4 @@
-// Reads a trace again after its verdict, for what follows the first failure: --keep-going, --accept, and all kinds of
-// line that OtherLines == "error" rejects.
+// Reads a trace again after its verdict, for what follows the first failure: --keep-going and --accept.
 //
 //   PlanSecondPass(input, events, order, side, c);      // in the engine
 //   AddDivergences(settled);

@@ -14,6 +14,7 @@
 #include "checker/eval/formula_costs.h"
 #include "checker/load/spec_choice.h"
 #include "checker/observe/audit/saved_audit.h"
+#include "checker/observe/audit/unknown_kinds.h"
 #include "checker/observe/mapping/mapping_declarations.h"
 #include "checker/os/shell_quote.h"
 #include "checker/refine/coverage/alteration.h"
@@ -167,7 +168,8 @@ void SpecSide::Feed(const trace::Event& event, const refine::EventReference& whe
     return;
   }
   eval::Result<observe::SaidEvent> said = mapper->MapLine(event, where);
-  if (said.ok() && !was_final) mapping->NoteIgnored(said.value(), where.file, where.line);
+  const bool is_listed = said.ok() && said.value().is_unknown && !mapping->unknown_kinds().empty();
+  if (is_listed || (said.ok() && !was_final)) mapping->NoteIgnored(said.value(), where.file, where.line, false, where.index);
   if (said.ok()) {
     (void)checker->Feed(said.value().event, where, said.value().terms);
     mapping->Recycle(std::move(said.value()));

@@ -11,6 +11,7 @@
 #include "checker/driver/input/trace_input.h"
 #include "checker/driver/keep_going.h"
 #include "checker/driver/log/mapped_lines.h"
+#include "checker/driver/log/unknown_lines.h"
 #include "checker/driver/page/pack_run.h"
 #include "checker/driver/pass/canonical_pass.h"
 #include "checker/driver/pass/pass_basis.h"
@@ -117,7 +118,8 @@ Engine WholeLogEngine() {
 void AddRepairs(const CheckOptions& options, Attempt& attempt) {
   if (options.budget.repairs_max == 0 || !HasResult(attempt, Violates)) return;
   if (options.budget.progress != nullptr) options.budget.progress->set_phase(refine::SearchProgress::Phase::kRepairs);
-  if (options.before_repairs) options.before_repairs(attempt.cases);
+  const auto has_unknown_lines = [](const CheckCase& c) { return c.unknown != nullptr; };
+  if (options.before_repairs && std::ranges::none_of(attempt.cases, has_unknown_lines)) options.before_repairs(attempt.cases);
   for (std::size_t i = 0; i < attempt.sides.size(); ++i) {
     refine::CheckResult& result = attempt.cases[i].result;
     const SpecSide& side = attempt.sides[i];
@@ -135,6 +137,8 @@ void AddRepairs(const CheckOptions& options, Attempt& attempt) {
   }
 }
 
+std::vector<CheckCase> CheckTraceWithoutRefusal(const std::string& path, const CheckOptions& options);
+
 // Another order, or hidden steps, may meet the obligations that are open in the behavior that was found. Only a search
 // that knows of the end looks for those.
 void CloseObligations(const std::string& path, const CheckOptions& options, Attempt& attempt) {
@@ -151,7 +155,7 @@ void CloseObligations(const std::string& path, const CheckOptions& options, Atte
       CheckOptions with_end = ForVerdictOnly(options);
       with_end.keeps_going = options.keeps_going;
       with_end.budget.assumes_end = true;
-      ended = CheckTrace(path, with_end);
+      ended = CheckTraceWithoutRefusal(path, with_end);
     }
     const auto is_met = [](const auto& one) { return one.status == liveness::LivenessStatus::kSatisfied; };
     if (i >= ended.size() || !Conforms(ended[i].result) || !std::ranges::all_of(ended[i].result.liveness, is_met))
@@ -172,7 +176,10 @@ std::vector<CheckCase> CheckInput(const std::string& path, const CheckOptions& o
     NoteSlowFormula(attempt.sides[i], attempt.cases[i].seconds, attempt.cases[i]);
   AddExactWriters(engine, attempt);
   AddDivergences(attempt);
-  if (weighs_obligations) CloseObligations(path, options, attempt);
+  if (weighs_obligations) {
+    CloseObligations(path, options, attempt);
+    ListUnknownLines(attempt);
+  }
   AddRepairs(options, attempt);
   for (std::size_t i = 0; options.page.is_wanted && i < attempt.sides.size(); ++i) {
     CheckCase& c = attempt.cases[i];
@@ -188,10 +195,20 @@ std::vector<CheckCase> CheckInput(const std::string& path, const CheckOptions& o
   return std::move(attempt.cases);
 }
 
+std::vector<CheckCase> CheckTraceWithoutRefusal(const std::string& path, const CheckOptions& options) {
+  std::optional<Following> following;
+  return CheckInput(path, options, options.follow ? &following.emplace() : nullptr);
+}
+
+std::vector<CheckCase> WithRefusals(std::vector<CheckCase> cases) {
+  std::ranges::for_each(cases, RefuseUnknownLines);
+  return cases;
+}
+
 }  // namespace
 
 std::vector<CheckCase> CheckTraceAsDeclared(const std::string& path, const CheckOptions& options) {
-  return CheckTraceAs({path}, options);
+  return WithRefusals(CheckTraceAs({path}, options));
 }
 
 std::vector<CheckCase> CheckTraceAs(const Reading& reading, const CheckOptions& options) {
@@ -199,9 +216,7 @@ std::vector<CheckCase> CheckTraceAs(const Reading& reading, const CheckOptions& 
 }
 
 std::vector<CheckCase> CheckTrace(const std::string& path, const CheckOptions& options) {
-  if (!options.follow) return CheckInput(path, options, nullptr);
-  Following following;
-  return FollowTrace(path, options, following);
+  return WithRefusals(CheckTraceWithoutRefusal(path, options));
 }
 
 std::vector<CheckCase> CheckTraceAndObligations(const std::string& path, const CheckOptions& options) {

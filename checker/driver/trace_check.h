@@ -16,14 +16,16 @@ struct Reading;
 // `is_strict`, `jobs` and `progress` of the options are the caller's job.
 [[nodiscard]] std::vector<report::CheckCase> CheckTrace(const std::string& path, const CheckOptions& options);
 
-// The same, and a pass that owes something to a liveness property gets the doubt open-obligation.
+// The same, and a pass that owes something to a liveness property gets the doubt open-obligation. The
+// caller weighs the doubts, and then calls RefuseUnknownLines.
 [[nodiscard]] std::vector<report::CheckCase> CheckTraceAndObligations(const std::string& path,
                                                                       const CheckOptions& options);
 
 // CheckTrace without other readings, repairs and an explorer. It numbers the events as a plain TraceInput does.
 // Requires: `options.follow` is not set.
 [[nodiscard]] std::vector<report::CheckCase> CheckTraceAsDeclared(const std::string& path, const CheckOptions& options);
-// The same under a reading that an earlier check has settled (reading/settle.h).
+// The same under a reading that an earlier check has settled (reading/settle.h). It refuses no unknown line, and
+// neither does FollowTrace.
 [[nodiscard]] std::vector<report::CheckCase> CheckTraceAs(const Reading& reading, const CheckOptions& options);
 
 // CheckTrace with the caller's way to wait for more events. Requires: `options.follow`.

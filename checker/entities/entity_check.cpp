@@ -6,6 +6,7 @@
 #include <utility>
 
 #include "checker/driver/log/log_fields.h"
+#include "checker/driver/log/unknown_lines.h"
 #include "checker/driver/pass/canonical_pass.h"
 #include "checker/driver/reading/settle.h"
 #include "checker/driver/repeat/repeated_check.h"
@@ -143,10 +144,13 @@ report::CheckCase CheckEntities(driver::TraceInput& input, driver::EventStream& 
     events.TrackEnd(driver::StepTestOf(sides));
   Setup setup = SetupOf(input, events.merged(), *side.mapping);
   if (!setup.entities.partition_file.empty()) return WriteRoutes(setup, input, events, *side.mapping);
+  const std::shared_ptr<const tla::SourceMap> sources = side.c.sources;
   EntityPass pass(setup, input, events, side, following);
   const PassResult result = pass.Run();
   input.KeepRotatedParts();
   report::CheckCase c = MakeResult({setup, input, events, pass.findings(), result}, side);
+  side.c.sources = sources;  // the result has taken them
+  driver::KeepUnknownLines(result.tally.unknown, side, c);
   attempt.open_choices = side.mapping->audit().open_choices();
   return c;
 }
@@ -191,6 +195,7 @@ std::optional<report::CheckCase> CheckIfDeclared(const std::string& trace, const
   };
   const driver::Engine engine{driver::Engine::Kind::kByEntity, check, mappings.Defines("LogFields")};
   driver::Attempt attempt = driver::Settle(engine, trace, options, waiting);
+  driver::ListUnknownLines(attempt);
   report::CheckCase c = std::move(attempt.cases.front());
   if (c.entities) ListDoubts(c);
   c.seconds = std::chrono::duration<double>(std::chrono::steady_clock::now() - begin).count();

@@ -442,7 +442,8 @@ void EntityChecker::AddCounts(Tally& tally) {
             .ignored = side_.mapping().ignored(),
             .audit = side_.mapping().audit().Save(),
             .doubts = mapper.Doubts(),
-            .has_observed = vacuity.has_observed};
+            .has_observed = vacuity.has_observed,
+            .unknown = side_.mapping().unknown_kinds()};
 }
 
 void EntityChecker::ReportConditions(refine::CheckResult& result) { coverage_.Report(nullptr, result); }

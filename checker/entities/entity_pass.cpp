@@ -6,6 +6,7 @@
 #include <system_error>
 #include <utility>
 
+#include "checker/driver/log/unknown_lines.h"
 #include "checker/driver/pass/audits.h"
 #include "checker/os/free_memory.h"
 #include "checker/os/interrupt.h"
@@ -320,6 +321,14 @@ void EntityPass::Idle() {
   constexpr std::uint64_t kPausesBeforeFlush = 25;
   constexpr std::uint64_t kPausesBeforeTicks = 250;
   if (++idle_count_ == 1) Drain();
+  if (idle_count_ == 1 && !has_unknown_line_) {
+    std::vector<observe::UnknownKinds> by_worker(team_->size());
+    ForAll([&](Worker& worker, std::vector<Failure>&) {
+      by_worker[worker.number()] = worker.checker().side().mapping().unknown_kinds();
+    });
+    for (std::size_t i = 1; i < by_worker.size(); ++i) by_worker.front() += by_worker[i];
+    has_unknown_line_ = driver::TellOfUnknownLine(by_worker.front(), options_);
+  }
   if (idle_count_ == kPausesBeforeTicks) {
     ForAll([](Worker& worker, std::vector<Failure>& failures) { worker.TakeWakingTicks(failures); });
     is_saved_ = false;
@@ -392,6 +401,11 @@ void EntityPass::WriteCheckpoint(bool has_ended) {
   EntityCheckpoint checkpoint{resumed_->by, resumed_->options};
   checkpoint.tally = Counts();
   if (has_overflow_ || findings_.write_error() || !position_->CanSave()) return;
+  // A resumed check would not see an unknown line again.
+  if (!checkpoint.tally.unknown.empty()) {
+    next_checkpoint_ = Clock::time_point::max();
+    return;
+  }
   if (!result_.unread_part.empty())
     checkpoint.tally.doubts.push_back(
         {trace::DoubtKind::kMissingPart, {.file = result_.unread_part}, "it was not read"});

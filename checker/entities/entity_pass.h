@@ -91,6 +91,7 @@ class EntityPass {
   std::vector<std::uint64_t> tickets_;  // by batch; 0: no worker has it
   std::size_t filled_ = 0;              // the batch that takes the next line
   std::size_t unsubmitted_count_ = 0;   // lines
+  bool has_unknown_line_ = false;       // of a followed log
   bool has_overflow_ = false;
   std::uint64_t idle_count_ = 0;  // pauses since the last line
 

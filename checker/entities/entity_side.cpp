@@ -1,4 +1,5 @@
 #include "checker/entities/entity_side.h"
+#include "checker/driver/log/unknown_lines.h"
 
 #include <stdexcept>
 #include <utility>
@@ -22,6 +23,7 @@ EntitySide::EntitySide(const Setup& setup, const CheckOptions& options)
     throw std::runtime_error("the specification or the mapping has changed while the check began");
   spec_.c.sources = sources_;
   spec_.checker.reset();
+  driver::GoOnPastUnknownLines(spec_, setup.path, setup.options);
   spec_.mapping->ReadAs(setup.line_choices);
   if (setup.options.shows_ignored) spec_.mapping->KeepIgnoredText();
   refine::Budget& budget = spec_.search.budget;
@@ -60,7 +62,7 @@ EntitySide::Mapped EntitySide::Map(const EntityLine& line, std::string_view key,
   const refine::EventReference& where = Where(line, line.position.index);
   driver::EventMapper::Mapped mapped = spec_.mapper->MapLine(line.event, where);
   if (!mapped.ok()) return Mapped::kError;
-  if (is_counted) mapping().NoteIgnored(mapped.value(), where.file, where.line);
+  if (is_counted) mapping().NoteIgnored(mapped.value(), where.file, where.line, false, where.index);
   const bool is_bad = observer_->Observe(mapped.value().event, mapped.value().terms, observation_).has_value();
   mapping().Recycle(std::move(mapped.value()));
   if (is_bad) return Mapped::kError;

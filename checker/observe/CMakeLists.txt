@@ -8,4 +8,6 @@ kelpie_room(checker/observe
           audit/line_alterer.cpp audit/other_line.cpp audit/other_value.cpp audit/comparison_counter.cpp exchange.cpp
           mapping/formula_causes.cpp mapping/formula_inspector.cpp types/captured_groups.cpp mapping/mapped_entities.cpp
           mapping/line_choices.cpp mapping/entity_tick.cpp mapping/clock_actions.cpp
+          audit/declared_lines.cpp audit/line_kind.cpp audit/line_pattern.cpp audit/line_words.cpp audit/rule_labels.cpp
+          audit/unknown_kinds.cpp audit/unknown_line_audit.cpp
   DEPENDS checker/eval trace/value)

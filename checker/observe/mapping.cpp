@@ -5,11 +5,13 @@
 #include <tuple>
 #include <utility>
 
+#include "checker/observe/audit/unknown_line_audit.h"
 #include "checker/observe/mapping/log_init.h"
 #include "checker/observe/mapping/mapped_entities.h"
 #include "checker/observe/mapping/mapping_declarations.h"
 #include "checker/observe/mapping/selection_cache.h"
 #include "checker/observe/types/captured_groups.h"
+#include "trace/value/event_names.h"
 #include "trace/value/printable.h"
 #include "trace/value/reserved_names.h"
 
@@ -188,7 +190,7 @@ void Mapping::Compile(eval::ConstantValues constants, const eval::EvalOptions& o
   if (hidden_step != nullptr) hidden = ExpandMapping(*spec_, editor, uses, hidden_step->body, diagnostics);
   if (!diagnostics.has_errors() && uses.Of(mapping.body).state.empty()) {
     fail(module_->expr(mapping.body).span, "this rule says nothing of " + spec_->spec->name,
-         "a rule claims an action or shows variables; events that no rule takes are ignored anyway");
+         "a rule claims an action or shows variables; IgnoredLines describes the lines that are no steps");
   }
   if (log_init != nullptr && log_init->level > resolve::Level::kState)
     fail(log_init->name_span, "LogInit is no predicate about one state", "write it without primes, as Init is");
@@ -215,6 +217,7 @@ void Mapping::Compile(eval::ConstantValues constants, const eval::EvalOptions& o
   for (const std::string& field : declarations.order_reads) {
     if (!CoversField(declarations.rule_reads, field)) order_fields_.insert(field);
   }
+  unknown_ = std::make_unique<UnknownLineAudit>(rules_->formula, *states_, *conversion_, *spec_, declarations.hidden);
   audit_.emplace(*spec_, rules_->formula, *states_, *conversion_, std::move(declarations));
   if (log_init != nullptr) {
     log_init_ = log_init->body;
@@ -518,30 +521,42 @@ eval::Status Mapping::SayIgnored(const trace::Event& event, LinePlace place, Sai
     if (claim.spec == name) ReplaceWholeFloats(claim);
   }
   if (is_part || !said.event.claims.empty()) return std::nullopt;
-  if (!is_read) return CheckWithheld(event, place);
+  if (!is_read) return CheckWithheld(event, place, said);
   said.ignored_kind = rules_->selector.KindOfLine();
   said.is_declared = audit_->IsDeclaredIgnored(frame_);
   if (said.is_declared) return std::nullopt;
+  if (refuses_other_lines()) return SayUnknown(event, place, "", said);
   said.excluded_by = rules_->selector.ExcludingCondition();
   const trace::Claim& claim = ClaimOfLine(event, name);
   if (!said.excluded_by.is_known() && claim.spec.empty()) audit_->NoteIgnored(frame_, claim, said.ignored_kind, place);
-  return CheckOtherLine(event, place, said.ignored_kind);
+  return std::nullopt;
 }
 
 // A mark, an end or a loss of the trace format has no fields of its own. One that has some is a line of a log.
-eval::Status Mapping::CheckWithheld(const trace::Event& event, LinePlace place) {
+eval::Status Mapping::CheckWithheld(const trace::Event& event, LinePlace place, SaidEvent& said) {
   if (!refuses_other_lines() || event.claims.empty()) return std::nullopt;
   // Only the mapping can make a line an end then, so it has described the line.
   if (event.kind == trace::EventKind::kEnd && OptionalDefinition(*module_, "LogFields") != nullptr) return std::nullopt;
   if (eval::Status error = ReadLine(event, place)) return error;
-  return audit_->IsDeclaredIgnored(frame_) ? std::nullopt : CheckOtherLine(event, place, "");
+  if (audit_->IsDeclaredIgnored(frame_)) return std::nullopt;
+  const std::string kind = trace::QuotedString(trace::NameOf(event.kind));
+  return SayUnknown(event, place, "its `kind` is " + kind + ", which keeps it from the rules; define LogFields", said);
 }
 
-eval::Status Mapping::CheckOtherLine(const trace::Event& event, LinePlace place, const std::string& kind) {
-  if (!refuses_other_lines()) return std::nullopt;
-  other_line_ = DescribeOtherLine(event, ClaimOfLine(event, observer_.claimed_spec()), kind, place);
-  return other_line_.AsError(other_lines_);
+eval::Status Mapping::SayUnknown(const trace::Event& event, LinePlace place, std::string suspicion, SaidEvent& said) {
+  if (unknown_use_ == UnknownLineUse::kRefuse) {
+    other_line_ = {OtherLineError(), std::string(place.path), place.line};
+    return other_line_.AsError(other_lines_);
+  }
+  said.is_unknown = true;
+  if (unknown_use_ >= UnknownLineUse::kDescribe)
+    unknown_->Describe({event, ClaimOfLine(event, observer_.claimed_spec()), frame_, place}, std::move(suspicion));
+  return std::nullopt;
 }
+
+void Mapping::SuspectUnknownLine(std::string reason) { unknown_->Suspect(std::move(reason)); }
+
+UnknownKinds& Mapping::unknown_kinds() { return unknown_->found(); }
 
 void Mapping::NoteTaken(const trace::Event& event, LinePlace place) {
   const std::vector<BranchSelector::Selected>& selected = *rules_->branches;
@@ -564,7 +579,12 @@ void Mapping::NoteTaken(const trace::Event& event, LinePlace place) {
   if (selected.size() > 1) {
     for (const std::vector<std::uint32_t>& rivals : rules_->selector.rivals()) audit_->NoteRivals(rivals);
   }
-  if (taken_[selected.front().rule] <= SimilarLines::kLinesOfRuleMax) audit_->NoteTemplate(frame_, place);
+  if (!refuses_other_lines() && taken_[selected.front().rule] <= SimilarLines::kLinesOfRuleMax)
+    audit_->NoteTemplate(frame_, place);
+  if (unknown_use_ < UnknownLineUse::kDescribe || !refuses_other_lines()) return;
+  const std::size_t rule = selected.front().rule;
+  if (unknown_use_ == UnknownLineUse::kDescribeAll || UnknownLineAudit::IsSampled(taken_[rule]))
+    unknown_->NoteStep({event, ClaimOfLine(event, observer_.claimed_spec()), frame_, place}, rule);
 }
 
 eval::Status Mapping::SayTaken(const trace::Event& event, SaidEvent& said) {
@@ -625,8 +645,10 @@ void Mapping::NoteGuess(SaidEvent& said) const {
       Guess{AmbiguousValue(PathText("event", found->path), found->Readings(), hint), std::nullopt});
 }
 
-void Mapping::NoteIgnored(const SaidEvent& said, const std::string& file, std::uint64_t line, bool is_operation) {
+void Mapping::NoteIgnored(const SaidEvent& said, const std::string& file, std::uint64_t line, bool is_operation,
+                          std::uint64_t index) {
   constexpr std::size_t kKindsMax = 500;
+  if (said.is_unknown) unknown_->Count({file, line}, index);
   if (said.ignored_kind.empty()) return;
   const auto find = [&](std::string_view kind) {
     return std::ranges::find_if(ignored_, [&](const IgnoredLines& lines) {

@@ -27,8 +27,10 @@
 
 namespace kelpie::observe {
 
-class LineKeys;        // mapping/line_keys.h
-class MappedEntities;  // mapping/mapped_entities.h
+class LineKeys;          // mapping/line_keys.h
+class MappedEntities;    // mapping/mapped_entities.h
+class UnknownLineAudit;  // audit/unknown_line_audit.h
+struct UnknownKinds;     // audit/unknown_kinds.h
 
 struct SaidEvent {
   trace::Event event;
@@ -36,10 +38,19 @@ struct SaidEvent {
   std::string ignored_kind = {};  // of a line that the mapping ignores: what set it apart
   tla::Span excluded_by = {};     // as IgnoredLines::condition
   bool is_declared = false;       // IgnoredLines describes it
+  bool is_unknown = false;        // it would need that, and Mapping::UseUnknownLines lets the check go on
 };
 
 class Mapping {
  public:
+  // What becomes of a line that no rule takes and IgnoredLines does not describe, unless OtherLines is "ignored".
+  enum class UnknownLineUse : std::uint8_t {
+    kRefuse,    // it is an error of Translate
+    kCount,     // it is ignored, and NoteIgnored adds it to unknown_kinds()
+    kDescribe,  // the same with its kind, and those of some lines of each rule
+    kDescribeAll,
+  };
+
   // Nothing exactly when it added an error. Requires: `spec` carries the mapping's own variables.
   [[nodiscard]] static std::unique_ptr<Mapping> Make(std::shared_ptr<const Program> spec,
                                                      std::shared_ptr<const Program> module, const trace::Header& header,
@@ -48,8 +59,7 @@ class Mapping {
 
   // The event with one claim, by the names of the spec; where no rule takes it, with the claims that name the spec.
   // A call and its return stay as they are: what is translated is the operation, a step with what both say.
-  // An error has its place in the mapping module. With OtherLines == "error", a line that no rule takes and that
-  // IgnoredLines does not describe is an error too.
+  // An error has its place in the mapping module. An unknown line is an error too, unless UseUnknownLines was called.
   [[nodiscard]] eval::Result<SaidEvent> Translate(const trace::Event& event, LinePlace place = {});
   // The same for a line that continues a record, which no rule gets. OtherLines does not apply to it.
   [[nodiscard]] eval::Result<SaidEvent> TranslateContinuation(const trace::Event& event, LinePlace place);
@@ -60,6 +70,10 @@ class Mapping {
     return error.cause == eval::ErrorCause::kOtherLine ? &other_line_ : nullptr;
   }
   [[nodiscard]] bool refuses_other_lines() const { return other_lines_.is_known(); }
+  void UseUnknownLines(UnknownLineUse use) { unknown_use_ = use; }
+  // Lists the last unknown line among the probable steps, for this reason.
+  void SuspectUnknownLine(std::string reason);
+  [[nodiscard]] UnknownKinds& unknown_kinds();
 
   // Null: the module does not declare entities.
   [[nodiscard]] MappedEntities* entities() const { return entities_.get(); }
@@ -109,8 +123,9 @@ class Mapping {
     taken.resize(taken_.size());
     taken_ = std::move(taken);
   }
-  // Counts the line if the mapping ignores it.
-  void NoteIgnored(const SaidEvent& said, const std::string& file, std::uint64_t line, bool is_operation = false);
+  // Counts the line of the last Translate if the mapping ignores it. `index`: among all events; 0 if it is not known.
+  void NoteIgnored(const SaidEvent& said, const std::string& file, std::uint64_t line, bool is_operation = false,
+                   std::uint64_t index = 0);
   // Before the first line. From now on ignored() tells kinds apart by their text, which may hold secrets.
   void KeepIgnoredText() { keeps_ignored_text_ = true; }
   // In the order of their first lines. Kinds beyond the first 500 are counted together.
@@ -138,8 +153,8 @@ class Mapping {
   eval::Result<SaidEvent> SayRequest(const trace::Event& event, LinePlace place);
   [[nodiscard]] SaidEvent SayTick(const trace::Event& event, std::int64_t time) const;
   eval::Status SayIgnored(const trace::Event& event, LinePlace place, SaidEvent& said);
-  eval::Status CheckWithheld(const trace::Event& event, LinePlace place);
-  eval::Status CheckOtherLine(const trace::Event& event, LinePlace place, const std::string& kind);
+  eval::Status CheckWithheld(const trace::Event& event, LinePlace place, SaidEvent& said);
+  eval::Status SayUnknown(const trace::Event& event, LinePlace place, std::string suspicion, SaidEvent& said);
   eval::Status SayTaken(const trace::Event& event, SaidEvent& said);
   void NoteTaken(const trace::Event& event, LinePlace place);
   std::shared_ptr<const std::vector<LineVariant>> SayVariants(const trace::Event& event, LinePlace place);
@@ -169,6 +184,8 @@ class Mapping {
   bool keeps_ignored_text_ = false;
   tla::Span other_lines_;  // of OtherLines == "error"; unknown: other lines are ignored
   OtherLine other_line_;   // the last one
+  UnknownLineUse unknown_use_ = UnknownLineUse::kRefuse;
+  std::unique_ptr<UnknownLineAudit> unknown_;
   std::optional<EventValues> events_;
   eval::State frame_;  // with the line at hand
   Plans plans_;

@@ -6,7 +6,7 @@ kelpie_room(checker/report
           html/html_page.cpp html/html_reason.cpp html/html_states.cpp html/html_story.cpp cause_finder.cpp
           packed_run.cpp required_coverage.cpp expected_violation.cpp doubt_merge.cpp entity_causes.cpp
           entity_report.cpp text/entity_text.cpp json/entity_json.cpp html/html_entities.cpp entity_timeline.cpp
-          html/html_entities_chart.cpp divergences.cpp text/stuck_text.cpp html/stuck_html.cpp
+          html/html_entities_chart.cpp divergences.cpp text/stuck_text.cpp text/unknown_lines.cpp html/stuck_html.cpp
           check_report.cpp json/check_report_json.cpp doubted_violation.cpp
   DEPENDS checker/refine trace/file
   LINKS ${KELPIE_ZLIB_LIBRARY})

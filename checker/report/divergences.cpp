@@ -32,7 +32,7 @@ std::string RecoveryCountsText(const refine::RecoveryCounts& counts) {
 }  // namespace
 
 const Divergences* DivergencesOf(const CheckCase& c) {
-  return c.divergences && c.divergences->scope >= Divergences::Scope::kOtherLines ? c.divergences.get() : nullptr;
+  return c.divergences && c.divergences->scope == Divergences::Scope::kAll ? c.divergences.get() : nullptr;
 }
 
 bool IsFirstCauseAccepted(const CheckCase& c) {
@@ -51,11 +51,8 @@ std::string DivergenceText(const EntityCause& cause) {
 std::string DivergencesText(const CheckCase& c) {
   const Divergences* const all = DivergencesOf(c);
   if (all == nullptr) return "";
-  const bool is_checked = all->scope == Divergences::Scope::kAll;
-  std::string stop =
-      all->stop ? (is_checked ? "  --keep-going " : "  the list ") + RecoveryStopText(*all->stop) + "\n" : "";
+  std::string stop = all->stop ? "  --keep-going " + RecoveryStopText(*all->stop) + "\n" : "";
   if (all->causes.empty()) return stop;
-  if (!is_checked) return "\n" + CauseTable(all->causes) + stop;
   std::string out;
   std::uint64_t finding_count = 0;
   std::size_t example_count = 0;

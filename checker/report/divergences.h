@@ -1,4 +1,4 @@
-// What follows the first failure of a check: the causes of --keep-going, or all kinds of line that no rule takes.
+// What follows the first failure of a check: the causes of --keep-going.
 #pragma once
 
 #include <cstddef>
@@ -16,8 +16,7 @@ struct Divergences {
   static constexpr std::size_t kCausesMax = 500;
   enum class Scope : std::uint8_t {
     kNone,
-    kOffered,     // the report only names --keep-going
-    kOtherLines,  // the rest of the log was mapped, and not checked
+    kOffered,  // the report only names --keep-going
     kAll,
   };
 

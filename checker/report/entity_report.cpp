@@ -64,7 +64,7 @@ std::uint64_t EntityReport::CountAccepted() const {
 }
 
 std::string EntityFailureText(const EntityFailure& failure) {
-  return FailurePlaceText(failure) + ": entity " + Shorten(failure.key, 200) + ": " +
+  return FailurePlaceText(failure) + (failure.key.empty() ? "" : ": entity " + Shorten(failure.key, 200)) + ": " +
          trace::PrintableLine(failure.cause);
 }
 

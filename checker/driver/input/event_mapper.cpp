@@ -9,6 +9,7 @@
 #include "checker/driver/log/ambiguous_fields.h"
 #include "checker/driver/log/line_steps.h"
 #include "checker/driver/log/other_readings.h"
+#include "checker/observe/audit/unknown_kinds.h"
 #include "trace/file/log/continued_lines.h"
 #include "trace/file/log/table.h"
 #include "trace/value/doubt_kind.h"
@@ -67,6 +68,7 @@ trace::Doubts EventMapper::Doubts() const {
 void EventMapper::Rewind() {
   operations_ = OperationFields(use_);
   mapping_->ignored().clear();
+  mapping_->unknown_kinds().ResetCounts();
   last_tie_.reset();
 }
 
@@ -132,6 +134,8 @@ EventMapper::Mapped EventMapper::MapNoted(const trace::Event& event, observe::Li
   if (!mapped.ok()) return mapped;
   const auto doubt = trace::file::ReaderDoubtOf(event);
   if (doubt && mapped.value().is_declared) line_doubts_.NoteDeclared(*doubt, DoubtPlaceOf(place));
+  // Its declaration would also silence that doubt.
+  if (doubt && mapped.value().is_unknown) mapping_->SuspectUnknownLine("it is damaged");
   if (!continuation.is_record()) return mapped;
   const OtherReadings readings(use_, [&](const trace::Event& reading) { return Try(reading, place); });
   if (continuation.role != trace::file::Continuation::Role::kRecord && mapped.value().terms.is_mapped)
@@ -213,10 +217,12 @@ EventMapper::Mapped EventMapper::TranslateSteps(const trace::Event& event, obser
   if (taken_count > 1 && !are_plain) mapping_->KeepBranches();
   std::vector<observe::SaidEvent> taken;
   std::optional<observe::SaidEvent> ignored;
+  bool has_unknown = false;
   for (const trace::Event& step : steps) {
     Mapped mapped = mapping_->Translate(step, place);
     if (!mapped.ok()) return mapped;
     observe::SaidEvent& said = mapped.value();
+    has_unknown = has_unknown || said.is_unknown;
     if (said.excluded_by.is_known() && taken_count > 0 && !withheld_) {
       withheld_ = {trace::DoubtKind::kExcludedLine, DoubtPlaceOf(place),
                    "an inner condition of a rule excludes an element of the `steps` of this line"};
@@ -231,6 +237,7 @@ EventMapper::Mapped EventMapper::TranslateSteps(const trace::Event& event, obser
     }
   }
   std::optional<observe::SaidEvent> joined = taken.empty() ? std::move(ignored) : JoinSteps(std::move(taken));
+  if (joined) joined->is_unknown = has_unknown;
   if (joined) return std::move(*joined);
   return Reject("more than 10,000 branches take the `steps` of this line", "write the steps as events of their own");
 }
@@ -311,6 +318,7 @@ std::optional<EventMapper::Mapped> EventMapper::TranslateOnTrial(const trace::Ev
   if (!trial_mapping_) trial_mapping_ = bind_();
   if (!trial_mapping_) return std::nullopt;
   trial_mapping_->SkipLogInit();
+  trial_mapping_->UseUnknownLines(observe::Mapping::UnknownLineUse::kCount);
   return trial_mapping_->Translate(event, place);
 }
 

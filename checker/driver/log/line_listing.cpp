@@ -8,10 +8,13 @@
 #include <utility>
 
 #include "checker/driver/input/trace_input.h"
+#include "checker/driver/log/unknown_lines.h"
 #include "checker/driver/settings.h"
 #include "checker/observe/event_value.h"
 #include "checker/observe/mapping/mapped_entities.h"
+#include "checker/os/interrupt.h"
 #include "checker/refine/event_number.h"
+#include "checker/refine/time_limit.h"
 #include "checker/report/text.h"
 #include "checker/slice/proof.h"
 #include "trace/file/log/inner_lines.h"
@@ -65,7 +68,9 @@ ListedFields OrderOf(const trace::Event& event, const std::string& file) {
 // Asks the rules about each step and each operation.
 class RuleTrial {
  public:
-  explicit RuleTrial(SpecSide& side) : side_(side) {}
+  explicit RuleTrial(SpecSide& side) : side_(side) {
+    side.mapping->UseUnknownLines(observe::Mapping::UnknownLineUse::kDescribeAll);
+  }
 
   // Replaces a return by its whole operation.
   std::string Try(trace::Event& event, const refine::EventReference& where) {
@@ -79,7 +84,7 @@ class RuleTrial {
     auto call =
         event.kind == trace::EventKind::kReturn ? calls_.extract(event.operation) : decltype(calls_)::node_type();
     SelectEntity(event, where);
-    if (call.empty()) return Describe(mapper.MapLine(event, where));
+    if (call.empty()) return Describe(mapper.MapLine(event, where), where);
     trace::Event& effect = call.mapped();
     effect.kind = trace::EventKind::kStep;
     if (effect.claims.size() == 1 && event.claims.size() == 1 && event.outcome != trace::Outcome::kUnknown) {
@@ -88,19 +93,18 @@ class RuleTrial {
     }
     const bool has_failed = event.outcome == trace::Outcome::kFailed;
     event = mapper.JoinOperation(std::move(effect));
-    return has_failed ? "ignored" : Describe(mapper.MapOperation(event));
+    return has_failed ? "ignored" : DescribeOperation(event);
   }
 
-  // Whether OtherLines made an error of the line of the last Try.
+  // Whether the line of the last Try is unknown.
   [[nodiscard]] bool is_other() const { return is_other_; }
 
-  // Asks about the operations without a return. Returns the report of the first line that OtherLines makes an error.
-  std::string Finish() {
+  // Asks about the operations without a return.
+  void Finish() {
     for (auto& [operation, call] : calls_) {
       call.kind = trace::EventKind::kStep;
-      (void)Describe(side_.mapper->MapOperation(side_.mapper->JoinOperation(std::move(call))));
+      (void)DescribeOperation(side_.mapper->JoinOperation(std::move(call)));
     }
-    return other_line_;
   }
 
  private:
@@ -114,14 +118,19 @@ class RuleTrial {
     entities->Select(key_);
   }
 
-  [[nodiscard]] std::string Describe(const EventMapper::Mapped& mapped) {
-    const observe::OtherLine* const other = mapped.ok() ? nullptr : side_.mapping->OtherLineOf(mapped.error());
-    is_other_ = other != nullptr;
-    if (other != nullptr && other_line_.empty()) {
-      other_line_ = trace::PrintableLine(other->file) + ":" + std::to_string(other->line) + ": error[" +
-                    other->bad.code + "]: " + mapped.error().message + "\n  hint: " + other->bad.hint + "\n";
-    }
+  [[nodiscard]] std::string DescribeOperation(const trace::Event& operation) {
+    const trace::LogLine* const log = operation.log.get();
+    return Describe(side_.mapper->MapOperation(operation), {.file = log != nullptr ? log->call_file : side_.c.trace,
+                                                            .line = log != nullptr ? log->call_line : 0});
+  }
+
+  [[nodiscard]] std::string Describe(const EventMapper::Mapped& mapped, const refine::EventReference& where) {
     if (!mapped.ok()) return "error: " + mapped.error().message;
+    is_other_ = mapped.value().is_unknown;
+    if (is_other_) {
+      side_.mapping->NoteIgnored(mapped.value(), where.file, where.line, false, where.index);
+      return "error: " + std::string(observe::kOtherLineMessage);
+    }
     if (mapped.value().event.claims.empty()) return "ignored";
     refine::EventReference claim;
     refine::DescribeClaim(*side_.loaded.program, side_.loaded.program->spec->name, mapped.value().event, claim);
@@ -137,7 +146,6 @@ class RuleTrial {
   bool is_sliced_ = slice::IsSliced(*side_.loaded.program);  // then the arguments have a placeholder for the key
   std::string key_;
   std::map<std::string, trace::Event> calls_;  // that have not returned
-  std::string other_line_;
   bool is_other_ = false;
 };
 
@@ -160,7 +168,7 @@ Listing ListStream(EventStream& events, RuleTrial* trial, const std::function<bo
     if (!visit(line)) break;
   }
   Listing listing;
-  if (trial != nullptr) listing.error = trial->Finish();
+  if (trial != nullptr) trial->Finish();
   if (events.is_open()) listing.warnings = events.merged().Warnings();
   if (const std::optional<StreamError>& error = events.error()) {
     const trace::Error of_group{.kind = trace::ErrorKind::kMixedForms,
@@ -207,9 +215,21 @@ Listing ListLines(const std::string& path, const CheckOptions& options,
     if (!side.checker) return {report::StoredCheckText(side.c), {}};
     if (!side.mapper) continue;
     RuleTrial trial(side);
-    return ListStream(*events, &trial, visit);
+    Listing listing = ListStream(*events, &trial, visit);
+    listing.error += RefusalOfUnknownLines(side);
+    return listing;
   }
   return ListStream(*events, nullptr, visit);
+}
+
+void DescribeUnknownLines(EventStream& events, SpecSide& side) {
+  side.mapping->SkipLogInit();
+  RuleTrial trial(side);
+  while (trace::Event* const event = events.Next()) {
+    if (refine::TimeLimit::IsReached(side.search.budget.time_limit) || os::Interrupt::is_met()) return;
+    (void)trial.Try(*event, events.where());
+  }
+  trial.Finish();
 }
 
 }  // namespace kelpie::driver

@@ -17,6 +17,9 @@
 
 namespace kelpie::driver {
 
+class EventStream;
+struct SpecSide;
+
 struct ListedLine {
   std::string file;
   std::uint64_t line = 0;  // 0 in a binary trace
@@ -27,16 +30,19 @@ struct ListedLine {
   // What the rules make of the line: an action, "taken", "ignored" or "error: ...". Empty without a mapping, and for a
   // call, whose return has the whole operation.
   std::string rules;
-  bool is_other = false;  // no rule takes it, and OtherLines makes that an error
+  bool is_other = false;  // no rule takes it, and it is not declared
 };
 
 struct Listing {
-  std::string error;  // a report with line ends; empty if the log was read to its end
+  std::string error;  // a report with line ends; empty if the log was read to its end, and has no unknown line
   trace::file::ReadWarnings warnings;
 };
 
 // Stops when `visit` returns false.
 [[nodiscard]] Listing ListLines(const std::string& path, const CheckOptions& options,
                                 const std::function<bool(const ListedLine&)>& visit);
+
+// Reads the rest of the stream into the unknown_kinds() of the side's mapping. Requires: it has one.
+void DescribeUnknownLines(EventStream& events, SpecSide& side);
 
 }  // namespace kelpie::driver

@@ -77,7 +77,7 @@ void RejectSkippedText(refine::CheckResult& result) {
   refine::VerdictBuilder::RejectInput(
       result,
       {"other-line", "no rule sees the text in a file with a header", skipped->message,
-       R"(no such line, since the mapping has OtherLines == "error")", "remove the text, or use --skip-text"},
+       "a rule or a declaration for each line", "remove the text, or use --skip-text"},
       refine::EventReference{
           .file = skipped->place.file, .offset = skipped->place.offset, .line = skipped->place.line});
 }

@@ -30,8 +30,8 @@ inline constexpr std::size_t kQuotedBytesMax = 2'000;
 // The line of an event as it is written, shortened. Empty if its file has no lines or cannot be read.
 [[nodiscard]] std::string LineOf(const refine::EventReference& event, const trace::file::ReaderOptions& options);
 
-// Text in a file with a header never reaches the mapping. This rejects a pass that has skipped some, for a mapping with
-// OtherLines == "error".
+// Text in a file with a header never reaches the mapping. This rejects a pass that has skipped some, unless the
+// mapping has OtherLines == "ignored".
 void RejectSkippedText(refine::CheckResult& result);
 
 }  // namespace kelpie::driver

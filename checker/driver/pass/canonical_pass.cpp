@@ -9,6 +9,7 @@
 #include "checker/driver/input/read_warnings.h"
 #include "checker/driver/input/search_history.h"
 #include "checker/driver/log/mapped_lines.h"
+#include "checker/driver/log/unknown_lines.h"
 #include "checker/driver/order_pass.h"
 #include "checker/driver/pass/audits.h"
 #include "checker/driver/pass/parallel_specs.h"
@@ -117,14 +118,17 @@ std::vector<report::CheckCase> CanonicalPass::Run(std::chrono::steady_clock::tim
                                   !events_.merged().files().front().has_header &&
                                   !events_.merged().header().clock_error_ns;
   for (SpecSide& side : sides_) {
+    GoOnPastUnknownLines(side, input_.path(), options_);
     if (side.checker && WantsBlameWindow(input_, side)) side.checker->KeepBlameWindow();
     if (input_.history() != nullptr) input_.history()->Watch(side, has_unordered_logs);
   }
   if (options_.requires_end) events_.TrackEnd(StepTestOf(sides_));
   FeedSides(solver_count);
+  if (ListsLinesAtOnce(input_.path(), options_) && !options_.follow && options_.at == 0) MapRest();
   std::vector<report::CheckCase> cases;
   for (SpecSide& side : sides_) {
     Conclude(side);
+    if (side.mapping) KeepUnknownLines(side.mapping->unknown_kinds(), side, side.c);
     input_.KeepRotatedParts();
     if (side.mapping) QuoteFailedLine(side.c, input_.reading().lanes.reader);
     side.c.seconds = std::chrono::duration<double>(std::chrono::steady_clock::now() - begin).count();
@@ -217,12 +221,27 @@ void CanonicalPass::FeedSides(std::uint64_t solver_count) {
     if (is_resumed && IsMovedToFront(events_.written())) has_moved_line_ = true;
     for (SpecSide& side : sides_) {
       if (!is_resumed && !side.is_over()) side.Feed(*event, where);
+      if (options_.follow && !has_unknown_line_ && side.mapping)
+        has_unknown_line_ = TellOfUnknownLine(side.mapping->unknown_kinds(), options_);
       // An error of LogInit would have ended the check that wrote the checkpoint.
       if (is_resumed && where.index == 1 && side.mapping)
         (void)side.mapping->ReadFirstLine(*event, {where.file, where.line});
     }
     if (checkpoints_ && !is_resumed) checkpoints_->After();
     if ((checkpoints_ && checkpoints_->is_over()) || where.index == options_.at) return;
+  }
+}
+
+// The list of unknown lines is not to end at a violation that follows the first of them.
+void CanonicalPass::MapRest() {
+  if (!IsOver() || std::ranges::none_of(sides_, HasUnknownLines)) return;
+  while (const trace::Event* const event = os::Interrupt::is_met() ? nullptr : NextEvent()) {
+    const refine::EventReference& where = events_.where();
+    for (SpecSide& side : sides_) {
+      if (!HasUnknownLines(side)) continue;
+      const EventMapper::Mapped mapped = side.mapper->MapLine(*event, where);
+      if (mapped.ok()) side.mapping->NoteIgnored(mapped.value(), where.file, where.line, false, where.index);
+    }
   }
 }
 

@@ -58,6 +58,7 @@ class CanonicalPass {
   void FeedInParallel(std::size_t thread_count);
   // Null at the end of the trace.
   [[nodiscard]] trace::Event* NextEvent();
+  void MapRest();
   void Conclude(SpecSide& side);
   // True if the check has no verdict about the whole trace.
   [[nodiscard]] bool CloseCheckpoints(refine::CheckResult& result) const;
@@ -75,6 +76,7 @@ class CanonicalPass {
   std::optional<Checkpoints> checkpoints_;
   std::optional<StreamError> error_;  // that ended the feeding
   std::uint64_t event_count_ = 0;     // that were fed
+  bool has_unknown_line_ = false;     // of a followed log
   bool has_run_ = false;
   bool has_seen_all_ = false;  // the trace has ended, and a search has seen all of it
   bool has_searched_orders_ = false;

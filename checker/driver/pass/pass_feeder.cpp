@@ -9,7 +9,8 @@ namespace kelpie::driver {
 namespace {
 
 bool FeedTranslated(observe::SaidEvent& mapped, const EventContext& context, SpecSide& side, refine::OrderPass& pass) {
-  if (!context.is_counted) side.mapping->NoteIgnored(mapped, context.where.file, context.where.line);
+  const refine::EventReference& where = context.where;
+  if (!context.is_counted) side.mapping->NoteIgnored(mapped, where.file, where.line, false, where.index);
   if (context.is_driven) WeakenForOrders(mapped.event);
   return pass.Feed(mapped.event, context.where, mapped.terms, context.group);
 }
@@ -27,8 +28,11 @@ refine::OrderPass::ReadOperation OperationReader(SpecSide& side, ReturnAudit* re
     if (returns != nullptr && (!operation.log || operation.log->is_result_unknown) &&
         !mapped.value().event.claims.empty())
       returns->NoteTaken(operation.operation);
-    if (operation.log)
+    if (operation.log) {
       side.mapping->NoteIgnored(mapped.value(), operation.log->call_file, operation.log->call_line, true);
+    } else if (mapped.value().is_unknown) {
+      side.mapping->NoteIgnored(mapped.value(), side.c.trace, 0, true);
+    }
     return std::move(mapped.value());
   };
 }
@@ -44,7 +48,7 @@ bool FeedMapped(trace::Event& event, const EventContext& context, SpecSide& side
   if (keep && is_paired) keep(nullptr);
   side.mapper->NoteOperation(event, where);
   EventMapper::Mapped mapped = side.mapper->MapLine(event, where);
-  if (keep && !is_paired) keep(mapped.ok() ? &mapped.value() : nullptr);
+  if (keep && !is_paired) keep(mapped.ok() && !mapped.value().is_unknown ? &mapped.value() : nullptr);
   if (mapped.ok()) return FeedTranslated(mapped.value(), context, side, pass);
   side.mapping_error = mapped.error();
   side.erred_at = where;

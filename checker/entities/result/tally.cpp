@@ -73,6 +73,7 @@ void Tally::operator+=(const Tally& other) {
   frontier_max = std::max(frontier_max, other.frontier_max);
   inverted += other.inverted;
   ties += other.ties;
+  unknown += other.unknown;
   late_for_failure += other.late_for_failure;
   unordered += other.unordered;
   untested_for_reuse += other.untested_for_reuse;

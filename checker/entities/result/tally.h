@@ -8,6 +8,7 @@
 
 #include "checker/entities/entity_line.h"
 #include "checker/observe/audit/mapping_audit.h"
+#include "checker/observe/audit/unknown_kinds.h"
 #include "checker/report/entity_report.h"
 
 namespace kelpie::entities {
@@ -71,6 +72,7 @@ struct Tally {
   // These are only known at the end of the log, and no checkpoint has them.
   std::map<std::string, liveness::LivenessStatus> liveness;
   std::vector<report::PendingEntity> pending;
+  observe::UnknownKinds unknown = {};  // once there is such a line, no checkpoint is written
 
   // Of other entities, or of other lines.
   void operator+=(const Tally& other);

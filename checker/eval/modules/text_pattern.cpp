@@ -18,7 +18,7 @@ void CountSearch(std::string_view text) {
 }  // namespace
 
 const TextPattern& TextPattern::Of(const std::string& pattern) {
-  constexpr std::size_t kPatternsMax = 256;  // a mapping may compute a new pattern from each line
+  constexpr std::size_t kPatternsMax = 2'048;  // a mapping may compute a new pattern from each line
   thread_local std::unordered_map<std::string, TextPattern> known;
   if (const auto found = known.find(pattern); found != known.end()) return found->second;
   if (known.size() >= kPatternsMax) known.clear();

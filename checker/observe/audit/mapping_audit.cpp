@@ -199,9 +199,8 @@ bool MappingAudit::MayBeCaptured(const std::string& name, const UnreadFields::Fi
 bool MappingAudit::IsDeclaredIgnored(const eval::State& frame) {
   if (!declarations_.ignored.is_valid()) return false;
   const MappedStates::Unnoted unnoted(states_);
-  const std::optional<bool> holds =
-      states_.DecideWhole(declarations_.ignored, conversion_.FrameFor(declarations_.ignored, frame));
-  return holds.value_or(false);
+  if (!declared_) declared_.emplace(states_, declarations_.ignored);
+  return declared_->Holds(conversion_.FrameFor(declarations_.ignored, frame));
 }
 
 void MappingAudit::NoteIgnored(const eval::State& frame, const trace::Claim& claim, const std::string& kind,

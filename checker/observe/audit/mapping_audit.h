@@ -15,6 +15,7 @@
 #include <vector>
 
 #include "checker/observe/audit/comparison_counter.h"
+#include "checker/observe/audit/declared_lines.h"
 #include "checker/observe/audit/similar_lines.h"
 #include "checker/observe/audit/unread_fields.h"
 #include "checker/observe/mapping/branch_plan.h"
@@ -83,6 +84,7 @@ class MappingAudit {
   MappedStates& states_;
   EventConversion& conversion_;
   Declarations declarations_;
+  std::optional<DeclaredLines> declared_;  // made for the first line that no rule takes
   FieldNames condition_reads_;
   bool has_captures_ = false;  // they may read the pairs at the end of a line of text
   std::shared_ptr<ComparisonCounter> counter_ = std::make_shared<ComparisonCounter>(states_, formula_.rules.size());

@@ -5,6 +5,7 @@
 #include <tuple>
 #include <utility>
 
+#include "checker/observe/audit/line_words.h"
 #include "checker/observe/audit/saved_audit.h"
 #include "checker/observe/audit/unread_fields.h"
 #include "trace/value/digest.h"
@@ -20,17 +21,6 @@ namespace {
 
 const std::string* WordOfValue(const Value* value) {
   return value != nullptr && value->is_name() ? &value->symbol().text() : nullptr;
-}
-
-// Equal, or for longer words: one letter is missing or wrong, or two are swapped.
-bool AreSimilarWords(std::string_view a, std::string_view b) {
-  constexpr std::size_t kLengthMin = 5;
-  if (a.size() < b.size()) std::swap(a, b);
-  if (a == b || a.size() < kLengthMin || a.size() > b.size() + 1) return a == b && !a.empty();
-  const auto at = static_cast<std::size_t>(std::ranges::mismatch(a, b).in1 - a.begin());
-  if (a.size() > b.size()) return a.substr(at + 1) == b.substr(at);
-  return a.substr(at + 1) == b.substr(at + 1) ||
-         (a[at] == b[at + 1] && a[at + 1] == b[at] && a.substr(at + 2) == b.substr(at + 2));
 }
 
 // Whether the text has `name`, and right behind it `word`, with only punctuation between them.

@@ -1,0 +1,35 @@
+// A regular expression for the lines that differ from a given one only in their values.
+//
+//   PatternOfText("10:00:01 INFO pool: lent 3", {}).whole      // ^\S+ INFO pool: lent \S+$
+//
+// It is anchored, and a value stands for one word, so a line with a further word is of another kind. The values are
+// those of trace/value/line_template.h.
+#pragma once
+
+#include <set>
+#include <string>
+#include <string_view>
+
+namespace kelpie::observe {
+
+struct TextPatterns {
+  std::string whole;
+  bool has_values = false;  // false: it matches only the text itself
+  // For all lines with its level, and with its level and logger. Empty: the line shows none.
+  std::string of_level = {};
+  std::string of_logger = {};
+};
+
+// `label_keys`: the keys of pairs whose words are no values, besides those of a level and a message.
+[[nodiscard]] TextPatterns PatternOfText(std::string_view text, const std::set<std::string>& label_keys);
+// It matches the text wherever that occurs.
+[[nodiscard]] std::string QuotedPattern(std::string_view text);
+
+// Common names of fields and levels, in any spelling.
+[[nodiscard]] bool IsLevelField(std::string_view name);
+[[nodiscard]] bool IsLoggerField(std::string_view name);
+[[nodiscard]] bool IsLevelWord(std::string_view word);
+// 0 for `msg`, and more for less likely names of the field that says what happened. SIZE_MAX for any other name.
+[[nodiscard]] std::size_t RankAsMessageField(std::string_view name);
+
+}  // namespace kelpie::observe

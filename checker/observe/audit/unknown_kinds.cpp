@@ -1,0 +1,203 @@
+#include "checker/observe/audit/unknown_kinds.h"
+
+#include <algorithm>
+#include <set>
+#include <tuple>
+#include <utility>
+
+#include "trace/value/text.h"
+
+namespace kelpie::observe {
+
+namespace {
+
+using KindEntry = KindList::Entry;
+using LineTests = std::vector<LineTest>;
+
+bool IsEarlierKind(const LineKind& a, const LineKind& b) { return std::tie(a.file, a.line) < std::tie(b.file, b.line); }
+
+bool IsEarlierEntry(const KindEntry& a, const KindEntry& b) {
+  return a.run != b.run ? a.run < b.run : IsEarlierKind(*a.first, *b.first);
+}
+
+// Null: the tests hold for none of them.
+const LineKind* FindCovered(const LineTests& tests, const std::vector<const LineKind*>& kinds) {
+  const auto found = std::ranges::find_if(kinds, [&](const LineKind* kind) {
+    return std::ranges::all_of(tests, [&](const LineTest& test) { return test.Holds(kind->fields); });
+  });
+  return found != kinds.end() && !tests.empty() ? *found : nullptr;
+}
+
+std::string PlaceOfKind(const LineKind& kind) {
+  return kind.file.substr(kind.file.rfind('/') + 1) + ":" + std::to_string(kind.line);
+}
+
+// Sorts the entries by their first lines, and joins those that are listed alike.
+std::vector<KindEntry> JoinEntries(std::vector<KindEntry> entries) {
+  std::ranges::stable_sort(entries, IsEarlierEntry);
+  std::vector<KindEntry> joined;
+  std::map<std::pair<LineTests, std::string>, std::size_t> places;
+  for (KindEntry& entry : entries) {
+    const auto [place, is_new] = places.try_emplace({entry.tests, entry.resemblance.reason}, joined.size());
+    if (is_new) {
+      joined.push_back(std::move(entry));
+    } else {
+      joined[place->second].count += entry.count;
+    }
+  }
+  return joined;
+}
+
+// The test with one word as a value, for each word that has enough others around it.
+std::vector<LineTest> WiderTests(const LineTest& test) {
+  constexpr std::ptrdiff_t kWordsMin = 3;
+  const std::string& pattern = test.pattern;
+  std::vector<std::pair<std::size_t, std::size_t>> words;  // the begin and the size of each
+  for (std::size_t begin = 1; begin < pattern.size();) {
+    const std::size_t end = std::min(pattern.find(' ', begin), pattern.size() - (pattern.ends_with('$') ? 1 : 0));
+    const std::string word = pattern.substr(begin, std::max(begin, end) - begin);
+    if (word.find(R"(\s)") == std::string::npos && word.find(".*") == std::string::npos && word != R"(\S+)" &&
+        std::ranges::any_of(word, trace::IsLetter))
+      words.emplace_back(begin, word.size());
+    begin = std::max(begin, end) + 1;
+  }
+  std::vector<LineTest> wider;
+  for (std::size_t i = 0; std::ssize(words) >= kWordsMin && i < words.size(); ++i)
+    wider.push_back({test.field, std::string(pattern).replace(words[i].first, words[i].second, R"(\S+)")});
+  return wider;
+}
+
+// A name without digits looks like a word, until many kinds differ in nothing else. Returns whether it changed one.
+bool WidenNames(std::vector<KindEntry>& entries, const std::vector<const LineKind*>& kept) {
+  constexpr std::size_t kNamesMin = 5;
+  std::map<LineTest, std::set<LineTest>> narrower;
+  for (const KindEntry& entry : entries) {
+    if (entry.tests.size() != 1) continue;
+    for (LineTest& wider : WiderTests(entry.tests.front())) narrower[std::move(wider)].insert(entry.tests.front());
+  }
+  std::map<LineTest, LineTest> replaced;
+  for (const auto& [wider, tests] : narrower) {
+    if (tests.size() < kNamesMin || FindCovered({wider}, kept) != nullptr) continue;
+    for (const LineTest& test : tests) replaced.emplace(test, wider);
+  }
+  for (KindEntry& entry : entries) {
+    const auto wider = entry.tests.size() == 1 ? replaced.find(entry.tests.front()) : replaced.end();
+    if (wider != replaced.end()) entry.tests = {wider->second};
+  }
+  return !replaced.empty();
+}
+
+bool IsForDebugging(const LineTest& source) {
+  const std::string text = trace::LowerCase(source.pattern);
+  return text.find("debug") != std::string::npos || text.find("trace") != std::string::npos;
+}
+
+// A level or logger that has several kinds of line probably has more, which only other runs show.
+std::vector<KindList::Condition> ChooseConditions(const std::vector<KindEntry>& entries,
+                                                  const std::vector<const LineKind*>& kept) {
+  std::map<LineTest, std::set<LineTests>> sources;
+  for (const KindEntry& entry : entries) {
+    for (const LineTest& source : entry.first->sources) sources[source].insert(entry.tests);
+  }
+  std::erase_if(sources, [&](const auto& source) {
+    return (source.second.size() < 2 && !IsForDebugging(source.first)) || FindCovered({source.first}, kept) != nullptr;
+  });
+  std::vector<KindList::Condition> conditions;
+  std::set<LineTests> chosen;
+  for (const KindEntry& entry : entries) {
+    const LineTests& own = entry.first->sources;
+    const auto source = std::ranges::find_if(own, [&](const LineTest& one) { return sources.contains(one); });
+    LineTests tests = source != own.end() ? LineTests{*source} : entry.tests;
+    if (!tests.empty() && chosen.insert(tests).second) conditions.push_back({std::move(tests), source != own.end()});
+  }
+  std::ranges::stable_sort(conditions, std::greater<>(), &KindList::Condition::is_of_source);
+  return conditions;
+}
+
+// Gives a reason to each entry whose condition would hide a step, or a line that resembles one.
+void SuspectCoveringEntries(const std::vector<const LineKind*>& steps, std::vector<KindEntry>& entries) {
+  std::vector<const LineKind*> resembling;
+  for (const KindEntry& entry : entries) {
+    if (!entry.resemblance.reason.empty()) resembling.push_back(entry.first);
+  }
+  for (KindEntry& entry : entries) {
+    const bool has_good_reason = !entry.resemblance.reason.empty() && !entry.resemblance.is_weak;
+    if (const LineKind* const step = FindCovered(entry.tests, steps)) {
+      entry.tests.clear();
+      if (has_good_reason) continue;
+      const std::vector<Resemblance>& misses = entry.first->misses;
+      entry.resemblance = step->rule < misses.size() ? misses[step->rule] : Resemblance();
+      entry.resemblance.reason = "a rule takes " + PlaceOfKind(*step) + ", which is of the same kind";
+    } else if (const LineKind* const near =
+                   entry.resemblance.reason.empty() ? FindCovered(entry.tests, resembling) : nullptr) {
+      entry.resemblance = {.reason = "it is of the same kind as " + PlaceOfKind(*near), .is_weak = true};
+    }
+  }
+}
+
+}  // namespace
+
+void UnknownKinds::Add(const std::shared_ptr<const LineKind>& kind, LinePlace place, std::uint64_t index) {
+  ++count;
+  auto first = first_lines.find(place.path);
+  if (first == first_lines.end()) first = first_lines.emplace(place.path, First{place.line, index}).first;
+  first->second = {std::min(first->second.line, place.line), std::min(first->second.index, index)};
+  if (kind) ++kinds.try_emplace(kind->Key(), Counted{kind}).first->second.count;
+}
+
+void UnknownKinds::operator+=(const UnknownKinds& other) {
+  count += other.count;
+  for (const auto& [file, added] : other.first_lines) {
+    First& first = first_lines.try_emplace(file, added).first->second;
+    first = {std::min(first.line, added.line), std::min(first.index, added.index)};
+  }
+  for (const auto& [key, added] : other.kinds) {
+    Counted& known = kinds.try_emplace(key, Counted{added.kind}).first->second;
+    if (IsEarlierKind(*added.kind, *known.kind)) known.kind = added.kind;
+    known.count += added.count;
+  }
+  for (const auto& [key, added] : other.steps) {
+    std::shared_ptr<const LineKind>& known = steps.try_emplace(key, added).first->second;
+    if (IsEarlierKind(*added, *known)) known = added;
+  }
+}
+
+void UnknownKinds::ResetCounts() {
+  count = 0;
+  for (auto& [key, known] : kinds) known.count = 0;
+}
+
+KindList ListKinds(std::span<const UnknownKinds* const> runs) {
+  KindList list;
+  std::vector<KindEntry> entries;
+  std::map<std::string, const LineKind*> steps;
+  for (std::size_t run = 0; run < runs.size(); ++run) {
+    std::uint64_t listed_count = 0;
+    for (const auto& [key, known] : runs[run]->kinds) {
+      entries.push_back(
+          {known.kind->tests, known.kind.get(), run, std::max<std::uint64_t>(known.count, 1), known.kind->resemblance});
+      listed_count += known.count;
+    }
+    list.unlisted_count += runs[run]->count - listed_count;
+    for (const auto& [key, step] : runs[run]->steps) steps.emplace(key, step.get());
+  }
+  std::vector<const LineKind*> kept;
+  kept.reserve(steps.size());
+  for (const auto& [key, step] : steps) kept.push_back(step);
+  std::ranges::stable_sort(kept, [](const LineKind* a, const LineKind* b) { return IsEarlierKind(*a, *b); });
+  std::ranges::stable_sort(entries, IsEarlierEntry);
+  SuspectCoveringEntries(kept, entries);
+  for (KindEntry& entry : entries) {
+    if (!entry.resemblance.reason.empty()) kept.push_back(entry.first);
+    (entry.resemblance.reason.empty() ? list.others : list.probable).push_back(std::move(entry));
+  }
+  while (WidenNames(list.others, kept)) {
+  }
+  list.conditions = ChooseConditions(list.others, kept);
+  list.others = JoinEntries(std::move(list.others));
+  list.probable = JoinEntries(std::move(list.probable));
+  std::ranges::stable_sort(list.probable, {}, [](const KindEntry& entry) { return entry.resemblance.is_weak; });
+  return list;
+}
+
+}  // namespace kelpie::observe
