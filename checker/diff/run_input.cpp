@@ -67,6 +67,7 @@ Result<void> RunInput::NoteEvent(std::uint64_t index) const {
 Result<void> RunInput::Open(Use use) {
   if (!trace_->is_complete_file())
     return Fail("not-a-file", path(), "this comparison reads a run more than once", "save the stream in a file");
+  use_ = use;
   driver::TraceInput::Opened events = OpenEvents();
   const bool has_header = events && HasAnyHeader(*events);
   const bool is_mapped = !options_.check.maps.empty();
@@ -124,6 +125,8 @@ Result<void> RunInput::ReadAsCheck() {
 }
 
 bool RunInput::IsSettled(const trace::Doubt& doubt) const {
+  if (compares_all_lines() && (doubt.is(trace::DoubtKind::kSimilarLine) || doubt.is(trace::DoubtKind::kExcludedLine)))
+    return true;
   return std::ranges::any_of(settled_, [&](trace::DoubtKind kind) { return doubt.code == trace::DoubtCode(kind); });
 }
 

@@ -46,11 +46,13 @@ class RunInput {
   [[nodiscard]] const std::string& path() const { return path_; }
   [[nodiscard]] const DiffOptions& options() const { return options_; }
   [[nodiscard]] const trace::Header& header() const { return header_; }
+  // A comparison of sets compares every line, so a line needs neither a rule nor a declaration there.
+  [[nodiscard]] bool compares_all_lines() const { return use_ != Use::kPair; }
   // Whether the events are the lines of another program's log.
   [[nodiscard]] bool is_log() const { return is_log_; }
   // The numbers of the events in the order that explains the run. Empty if that is the canonical one, or none does.
   [[nodiscard]] std::span<const std::uint64_t> checked_order() const { return order_; }
-  // Whether a doubt of the reader does not apply to the order that was chosen.
+  // Whether a doubt of the reader does not apply to this comparison, or to the order that was chosen.
   [[nodiscard]] bool IsSettled(const trace::Doubt& doubt) const;
 
  private:
@@ -63,6 +65,7 @@ class RunInput {
   const DiffOptions& options_;
   std::optional<driver::TraceInput> trace_;  // always has a value
   trace::Header header_;
+  Use use_ = Use::kPair;
   bool is_log_ = false;
   std::vector<std::uint64_t> order_;
   std::vector<trace::DoubtKind> settled_;

@@ -49,11 +49,12 @@ std::optional<std::int64_t> StepReader::TimeOf(const trace::Event& event) const 
 
 trace::file::ReadWarnings StepReader::Warnings() const {
   trace::file::ReadWarnings warnings = events_.merged().Warnings();
+  if (side_ && side_->mapping) {
+    for (trace::Doubt& doubt : side_->mapping->audit().SimilarLineWarnings()) warnings.push_back(std::move(doubt));
+    warnings = side_->mapper->line_doubts().WithoutDeclared(std::move(warnings));
+    for (trace::Doubt& doubt : side_->mapper->Doubts()) warnings.push_back(std::move(doubt));
+  }
   std::erase_if(warnings, [this](const trace::Doubt& doubt) { return input_.IsSettled(doubt); });
-  if (!side_ || !side_->mapping) return warnings;
-  for (trace::Doubt& doubt : side_->mapping->audit().SimilarLineWarnings()) warnings.push_back(std::move(doubt));
-  warnings = side_->mapper->line_doubts().WithoutDeclared(std::move(warnings));
-  for (trace::Doubt& doubt : side_->mapper->Doubts()) warnings.push_back(std::move(doubt));
   return warnings;
 }
 

@@ -93,11 +93,6 @@ class Session {
     auto lister = InputLister::Make(sides.front(), adapters_.front().hello(), std::move(*wanted), options_.seed);
     if (!lister) return Blame(0, {.error = std::move(lister.error()), .line = adapters_.front().hello_line()});
     lister_ = std::move(*lister);
-    // A replay chooses no input, and reports each saved one that it may not send.
-    if (!adapters_.front().hello().has_probes && options_.runs_max > 0) {
-      if (auto bad = lister_->AskForProbes())
-        return Blame(0, {.error = std::move(*bad), .line = adapters_.front().hello_line()});
-    }
     Fingerprints fingerprints;
     const bool needs_graph = options_.strategy != Strategy::kRandom && options_.runs_max > 0;
     if (const eval::Status error = needs_graph ? fingerprints.UseSymmetry(lister_->evaluator()) : std::nullopt) {
@@ -334,8 +329,8 @@ class Session {
       if (goal.kind == GoalCount::Kind::kPredicate && goal.reached_count == 0)
         all.AddDoubt({trace::DoubtKind::kMissedGoal, {}, "no run reached the goal " + goal.text, "--goal"});
     }
-    for (trace::Doubt& doubt : lister_->Doubts()) all.AddDoubt(std::move(doubt));
     const Greeting& greeting = adapters_.front().hello();
+    for (trace::Doubt& doubt : lister_->Doubts(greeting.has_probes)) all.AddDoubt(std::move(doubt));
     for (const std::string& field : greeting.unknown_fields)
       all.AddDoubt({trace::DoubtKind::kUnknownFields, "the first line of the adapter has the unknown field " + field});
     if (greeting.client_count > 1 && result_.overlaps.empty())

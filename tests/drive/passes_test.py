@@ -1,5 +1,6 @@
 """What a pass leaves unchecked, idle systems, and failures that a replay must find again."""
 import json
+import re
 import unittest
 
 from drive_fixture import COUNTER, COUNTER_INPUTS, DriveTest, shrunk
@@ -25,10 +26,7 @@ class PassesTest(DriveTest):
     def test_an_adapter_says_which_guards_are_probed(self):
         lacks_guard = "if action == 'Add': s.n += k; return"
         self.counter(lacks_guard, probes=None)
-        refusal = self.drive(3)["error"]
-        self.assertEqual(refusal["code"], "unprobed-guard")
-        self.assertIn(refusal["expected"], self.text(3))
-        pasted = json.loads("{%s}" % refusal["expected"])
+        pasted = json.loads("{%s}" % re.search(r'(?m)^ +("probes": .*)$', self.text(2))[1])
         self.assertEqual(pasted, {"probes": ["Add", "Reset"]})
         self.counter(**pasted)
         self.assertNotIn("not probed", self.text(0))
@@ -41,7 +39,7 @@ class PassesTest(DriveTest):
         self.assertIn("[skipped-input]", self.text(2, "--replay", "out/shrunk.jsonl"))
 
     def test_only_a_guard_that_can_hold_back_an_input_needs_an_answer(self):
-        for guard, code in ("v = n", 0), ("v \\in 1..n", 3):
+        for guard, code in ("v = n", 0), ("v \\in 1..n", 2):
             self.spec(f"EXTENDS Naturals\nVARIABLE n\nInit == n = 0\nUp == n' = 1\nRead(v) == {guard} /\\ n' = n\n"
                       "Next == Up \\/ \\E v \\in 0..1 : Read(v)")
             self.adapter({"Up": [], "Read": []}, "s.n |= action == 'Up'",

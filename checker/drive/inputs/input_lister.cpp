@@ -212,30 +212,21 @@ std::string InputLister::UnprobedGuardsText(std::uint32_t action) const {
   return text;
 }
 
-std::optional<observe::BadInput> InputLister::AskForProbes() const {
-  std::vector<std::string> guards;
-  std::vector<std::string> names;
+trace::Doubts InputLister::Doubts(bool has_probes) const {
+  std::vector<std::string> guarded;
   for (std::uint32_t action = 0; action < actions_.size(); ++action) {
-    const std::string text = UnprobedGuardsText(action);
-    if (text.empty()) continue;
-    guards.push_back(hello_[action].name + " (" + text + ")");
-    names.push_back('"' + hello_[action].name + '"');
+    if (!UnprobedGuardsText(action).empty()) guarded.push_back('"' + hello_[action].name + '"');
   }
-  if (names.empty()) return std::nullopt;
-  return observe::BadInput{
-      "unprobed-guard", "the first line of the adapter does not say which guards the system must enforce",
-      "guards of " + trace::Joined(guards), R"("probes": [)" + trace::Joined(names) + "]",
-      R"(add that field, and Kelpie also sends inputs that a guard forbids, to which the answer is {"outcome": )"
-      R"("refused"}; leave out each action whose guards are the caller's duty, down to "probes": [])"};
-}
-
-trace::Doubts InputLister::Doubts() const {
   trace::Doubts doubts;
   for (std::uint32_t action = 0; action < actions_.size(); ++action) {
     const std::string& name = hello_[action].name;
-    if (const std::string unprobed = UnprobedGuardsText(action); !unprobed.empty())
-      doubts.emplace_back(trace::DoubtKind::kUnprobedGuard,
-                          (name + " was not probed, and sent only where this holds: ").append(unprobed));
+    if (const std::string unprobed = UnprobedGuardsText(action); !unprobed.empty()) {
+      trace::Doubt& doubt =
+          doubts.emplace_back(trace::DoubtKind::kUnprobedGuard,
+                              (name + " was not probed, and sent only where this holds: ").append(unprobed));
+      doubt.is_note = has_probes;
+      if (!has_probes) doubt.cure.append("\n\"probes\": [").append(trace::Joined(guarded)).append("]");
+    }
     if (actions_[action].has_undecided())
       doubts.emplace_back(trace::DoubtKind::kUndecidedInput,
                           name + " was not sent in states in which no value for its outputs was found");

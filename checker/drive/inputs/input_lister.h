@@ -84,10 +84,8 @@ class InputLister {
   [[nodiscard]] bool IsDrawn(const std::string& action, const std::string& argument) const;
   // The parameters of an input that the system chooses.
   [[nodiscard]] std::set<std::string> OutputsOf(std::uint32_t action) const;
-  // The refusal of an adapter that has no `probes`. Nothing: no guard can hold back an input.
-  [[nodiscard]] std::optional<observe::BadInput> AskForProbes() const;
-  // About the inputs that were held back.
-  [[nodiscard]] trace::Doubts Doubts() const;
+  // About the inputs that were held back. An unprobed guard is only a note if the adapter `has_probes`.
+  [[nodiscard]] trace::Doubts Doubts(bool has_probes) const;
   [[nodiscard]] const InputRef& observe() const { return observe_; }
   // The list grows when a guard first forbids an input.
   [[nodiscard]] std::vector<Goal>& goals() { return goals_; }
