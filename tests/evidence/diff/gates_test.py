@@ -328,7 +328,7 @@ class RegressionsTest(GateTest):
 
     def test_law_no_presentation_of_a_regression_is_equal(self):
         causes = {"slow": "slower  median time from Acquire to Release",
-                  "line": 'gained  ignored lines: op = "exception"',
+                  "line": "gained  ignored lines: <error 0",
                   "value": 'gained  w in (Acquire|Release): "cy"', "short": "lower   steps in a run"}
 
         def law(seed):

@@ -27,7 +27,7 @@ class OlderBaseline(EvidenceTest):
     def test_its_kinds_are_matched_with_the_templates(self):
         self.write(LOCK, mapping(RULES, extends="Lock, Kelpie"), {f"runs/{i}.log": LOG for i in range(10)})
         runs = [f"runs/{i}.log" for i in range(10)]
-        options = ("--map", "M.tla", "--ignore", "time")
+        options = ("--map", "M.tla", "--ignore", "time", "--show-ignored")
         self.run_verb(0, "diff", "--base", *runs, *options, "--save-baseline", "b.jsonl")
         header, *lines = map(json.loads, (self.folder / "b.jsonl").read_text().splitlines())
         del header["templates"], header["digests"], header["ids"]
