@@ -10,8 +10,10 @@ FORMAT = "kelpie.bench_comparison/1"
 
 
 def printable(text: str) -> str:
-    """Escapes the control characters that a terminal would obey, except line ends."""
-    return re.sub(r"[\x00-\x09\x0b-\x1f\x7f-\x9f]", lambda found: f"\\x{ord(found[0]):02x}", text)
+    """Escapes what a terminal or the runner of a CI service would obey, except line ends."""
+    text = re.sub(r"[\x00-\x09\x0b-\x1f\x7f-\x9f]", lambda found: f"\\x{ord(found[0]):02x}", text)
+    return re.sub(r"(?m)([\u061c\u200e\u200f\u2028-\u202e\u2066-\u2069]|##[A-Za-z]*\[|^[^\S\n]*::(?!\d))",
+                  lambda found: f"{found[0][:-1]}\\u{ord(found[0][-1]):04x}", text)
 
 
 def percent(ratio: float) -> str:
