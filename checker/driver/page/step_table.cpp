@@ -8,6 +8,7 @@
 #include "checker/refine/explain/behavior.h"
 #include "checker/refine/replay.h"
 #include "checker/report/phrases.h"
+#include "checker/value/environment_text.h"
 #include "checker/value/value_order.h"
 #include "trace/value/printable.h"
 
@@ -34,7 +35,7 @@ void WriteValueText(const eval::Value& value, JsonBuilder& json) {
 }
 
 void WriteValueTree(const eval::Value& value, JsonBuilder& json) {
-  if (!value.is_set() && !value.is_function()) return WriteValueText(value, json);
+  if ((!value.is_set() && !value.is_function()) || eval::HoldsEnvironment(value)) return WriteValueText(value, json);
   json.Array().Text(value.is_set() ? "set" : value.is_sequence() ? "seq" : "map");
   for (std::size_t i = 0; i < value.size(); ++i) {
     if (value.is_set()) {

@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "checker/refine/verdict.h"
+#include "checker/value/environment_text.h"
 #include "checker/value/value_order.h"
 #include "trace/value/printable.h"
 
@@ -21,6 +22,7 @@ std::string CutText(const std::string& text, std::size_t length) {
 
 // `other`: null, or a value of the same kind, whose equal entries or elements are left out.
 std::string ListedText(const Value& value, const Value* other, std::size_t length) {
+  if (eval::HoldsEnvironment(value)) return CutText(eval::ToString(value), length);
   const bool is_record = value.is_function() && value.is_record();
   const bool has_keys = value.is_function() && (other != nullptr || !value.is_sequence());
   const bool keeps_all = is_record && value.size() <= kRecordFieldsMax;

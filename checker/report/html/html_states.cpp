@@ -3,6 +3,7 @@
 
 #include "checker/report/html/html_parts.h"
 #include "checker/report/phrases.h"
+#include "checker/value/environment_text.h"
 #include "checker/value/value_order.h"
 
 namespace kelpie::report {
@@ -17,6 +18,7 @@ std::string Laid(const eval::Value& value, std::size_t indent = 0) {
   constexpr std::size_t kIndentMax = 8;  // deeper parts stay on one line
   std::string line = eval::ToString(value);
   if (line.size() + indent <= kWidth || indent >= kIndentMax || value.size() == 0) return line;
+  if ((value.is_set() || value.is_function()) && eval::HoldsEnvironment(value)) return line;
   const std::string margin = "\n" + std::string(indent + 2, ' ');
   const bool is_record = value.is_record();
   const bool is_function = value.kind() == eval::ValueKind::kFunction;

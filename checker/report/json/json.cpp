@@ -17,6 +17,7 @@
 #include "checker/report/shard.h"
 #include "checker/report/stuck.h"
 #include "checker/report/text.h"
+#include "checker/value/environment_text.h"
 #include "tla/resolve/expr_parts.h"
 #include "trace/file/json_builder.h"
 #include "trace/value/event_names.h"
@@ -106,9 +107,24 @@ Json ToItf(const Value& value) {
   return Json{{"#map", std::move(entries)}};
 }
 
+namespace {
+
+bool ContainsEnvironment(const Value& value) {
+  return (value.is_set() || value.is_function()) &&
+         (eval::HoldsEnvironment(value) || std::ranges::any_of(value.items(), ContainsEnvironment));
+}
+
+// For reports. A witness or a checkpoint needs the whole value.
+Json ShownItf(const Value& value) {
+  return ContainsEnvironment(value) ? Json{{"#unserializable", eval::ToString(value)}} : ToItf(value);
+}
+
+}  // namespace
+
 Json StateToJson(const eval::State& state, const program::Program& program) {
   Json json = Json::object();
-  for (std::size_t slot = 0; slot < state.size(); ++slot) json[program.spec->variables[slot].name] = ToItf(state[slot]);
+  for (std::size_t slot = 0; slot < state.size(); ++slot)
+    json[program.spec->variables[slot].name] = ShownItf(state[slot]);
   return json;
 }
 
@@ -210,7 +226,7 @@ Json OpenArgumentToJson(const refine::OpenArgument& open) {
           {"event_id", IdToJson(open.event_id)},
           {"action", open.action},
           {"name", open.name},
-          {"values", ListOf(open.values, ToItf)}};
+          {"values", ListOf(open.values, ShownItf)}};
 }
 
 Json SensitivityToJson(const refine::SensitivityCount& c) {
@@ -257,7 +273,7 @@ Json EventToJson(const std::optional<refine::EventReference>& event) {
 Json BindingsToJson(const std::vector<eval::ConjunctValue::Part>& parts, const CheckCase& c) {
   Json bindings = Json::object();
   for (const auto& part : parts)
-    bindings[part.is_indirect ? PartName(part, c) : WithPrime(std::string(c.sources->TextOf(part.span)), part)] = ToItf(part.value);
+    bindings[part.is_indirect ? PartName(part, c) : WithPrime(std::string(c.sources->TextOf(part.span)), part)] = ShownItf(part.value);
   return bindings;
 }
 
@@ -278,7 +294,7 @@ Json FalseFormulaToJson(const tla::Span& span, const std::vector<eval::ConjunctV
     Json bindings = BindingsToJson(cause.parts, c);
     for (const auto& part : cause.parts) {
       const std::string place = cause.expr.is_valid() ? "" : PlaceName(part, c);
-      if (!place.empty()) bindings[place] = ToItf(part.value);
+      if (!place.empty()) bindings[place] = ShownItf(part.value);
     }
     all.push_back({{"text", c.sources->TextOf(cause.span)},
                    {"place", PlaceOrNull(*c.sources, cause.span)},
@@ -308,10 +324,10 @@ Json CandidatesToJson(const refine::Explanation& explanation, const CheckCase& c
     Json differences = Json::array();
     for (const observe::Candidates::Difference& one : candidate.differences) {
       differences.push_back({{"text", one.span.is_known() ? std::string(c.sources->TextOf(one.span)) : one.name},
-                             {"has", one.has ? ToItf(*one.has) : Json(nullptr)},
-                             {"wanted", one.has && !one.wanted.is_unset() ? ToItf(one.wanted) : Json(nullptr)}});
+                             {"has", one.has ? ShownItf(*one.has) : Json(nullptr)},
+                             {"wanted", one.has && !one.wanted.is_unset() ? ShownItf(one.wanted) : Json(nullptr)}});
     }
-    nearest.push_back({{"value", ToItf(candidate.value)}, {"differences", std::move(differences)}});
+    nearest.push_back({{"value", ShownItf(candidate.value)}, {"differences", std::move(differences)}});
   }
   return Json{{"count", explanation.formula->candidates.count}, {"nearest", std::move(nearest)}};
 }
@@ -331,9 +347,9 @@ Json ElementToJson(const refine::BlamedElement& element) {
   const bool has_event = element.origin == refine::BlamedElement::Origin::kEvent;
   return {{"path", element.location},
           {"kind", kKinds.at(static_cast<std::size_t>(element.kind))},
-          {"value", ToItf(element.value)},
+          {"value", ShownItf(element.value)},
           {"position", element.position > 0 ? Json(element.position) : Json()},
-          {"entry", element.entry ? ToItf(*element.entry) : Json()},
+          {"entry", element.entry ? ShownItf(*element.entry) : Json()},
           {"one_of_many", element.is_one_of_many},
           {"present", element.is_present},
           {"origin", kOrigins.at(static_cast<std::size_t>(element.origin))},
@@ -343,7 +359,7 @@ Json ElementToJson(const refine::BlamedElement& element) {
 Json EntityToJson(const std::optional<refine::EntityHistory>& entity) {
   if (!entity) return nullptr;
   return Json{{"name", entity->name},
-              {"value", ToItf(entity->value)},
+              {"value", ShownItf(entity->value)},
               {"events", ListOf(entity->events, EarlierStepToJson)},
               {"all", entity->is_whole}};
 }
@@ -351,8 +367,8 @@ Json EntityToJson(const std::optional<refine::EntityHistory>& entity) {
 Json ChangeToJson(const refine::ForbiddenChange& change) {
   return {{"path", change.location},
           {"element", change.is_element},
-          {"before", change.before ? ToItf(*change.before) : Json()},
-          {"after", change.after ? ToItf(*change.after) : Json()}};
+          {"before", change.before ? ShownItf(*change.before) : Json()},
+          {"after", change.after ? ShownItf(*change.after) : Json()}};
 }
 
 Json LastHeldToJson(const std::optional<refine::LastHeld>& held, const CheckCase& c) {
@@ -380,15 +396,15 @@ Json ExplanationToJson(const refine::Explanation& explanation, const CheckCase& 
     conjuncts.push_back(FalseFormulaToJson(formula->span, formula->parts, formula->causes, c));
     for (const SideDifference& one : SideDifferences(*explanation.formula, c)) {
       conjuncts.back()["differences"].push_back(
-          {{"path", one.path}, {"expected", ToItf(one.computed)}, {"found", ToItf(one.logged)}});
+          {{"path", one.path}, {"expected", ShownItf(one.computed)}, {"found", ShownItf(one.logged)}});
     }
   }
   Json expected = Json::object();
   Json found = Json::object();
   for (const observe::Mismatch& mismatch : refine::MismatchesOf(explanation)) {
     const std::string path = observe::PathText(*c.program, mismatch.path);
-    expected[path] = mismatch.expected ? ToItf(*mismatch.expected) : Json(nullptr);
-    found[path] = mismatch.found_value ? ToItf(*mismatch.found_value) : Json(mismatch.found);
+    expected[path] = mismatch.expected ? ShownItf(*mismatch.expected) : Json(nullptr);
+    found[path] = mismatch.found_value ? ShownItf(*mismatch.found_value) : Json(mismatch.found);
   }
   Json writers = Json::object();
   for (const auto& writer : explanation.written_by) {
@@ -446,7 +462,7 @@ Json StuckToJson(const Stuck* stuck) {
               {"place", std::move(place)},
               {"position", stuck->has_position() ? Json(stuck->position) : Json(nullptr)},
               {"length", stuck->has_position() ? Json(stuck->length) : Json(nullptr)},
-              {"line", stuck->line ? ToItf(*stuck->line) : Json(nullptr)},
+              {"line", stuck->line ? ShownItf(*stuck->line) : Json(nullptr)},
               {"cursor", stuck->has_position() ? Json(stuck->cursor) : Json(nullptr)},
               {"proved", stuck->is_proved()},
               {"remark", TextOrNull(stuck->remark)},
@@ -549,7 +565,7 @@ Json TraceToJson(const std::vector<explore::TraceState>& states, const program::
     trace.push_back({{"index", i + 1},
                      {"action", std::move(action)},
                      {"state", StateToJson(entry.state, program)},
-                     {"alias", entry.alias ? ToItf(*entry.alias) : Json(nullptr)}});
+                     {"alias", entry.alias ? ShownItf(*entry.alias) : Json(nullptr)}});
   }
   return trace;
 }
@@ -705,7 +721,7 @@ std::string StatesAtJson(const std::vector<StatesAt>& checks, int exit) {
     const CheckCase& c = *at.check;
     Json items = Json::array();
     for (std::size_t i = 0; i < c.frontier.size(); ++i)
-      items.push_back(at.values ? ToItf((*at.values)[i]) : StateToJson(c.frontier[i], *c.program));
+      items.push_back(at.values ? ShownItf((*at.values)[i]) : StateToJson(c.frontier[i], *c.program));
     Json disabled = at.disabled.empty() ? Json(nullptr) : Json::array();
     for (const auto& stuck : at.disabled) disabled.push_back(stuck ? StuckToJson(stuck.get())["explanations"] : Json());
     all.push_back({{"trace", c.trace},
@@ -754,7 +770,7 @@ std::string ExploreJson(const Exploration& explored, const program::Program& pro
   for (const ShownValue& shown : explored.values) {
     evaluated.push_back({{"expression", shown.expression},
                          {"state", shown.level},
-                         {"value", shown.value ? ToItf(*shown.value) : Json(nullptr)},
+                         {"value", shown.value ? ShownItf(*shown.value) : Json(nullptr)},
                          {"error", TextOrNull(shown.error)}});
   }
   Json actions = Json::array();

@@ -158,8 +158,8 @@ class Kill(OutputsTest):
 
 class Environment(OutputsTest):
     def explore(self, exit_code, init, invariant="TRUE"):
-        self.write({"E.tla": f"---- MODULE E ----\nEXTENDS IOUtils, TLC, Naturals\nVARIABLE x\nInit == {init}\n"
-                             f"Next == UNCHANGED x\nHolds == {invariant}\n====\n",
+        self.write({"E.tla": f"---- MODULE E ----\nEXTENDS IOUtils, TLC, Integers, Sequences\nVARIABLE x\n"
+                             f"Init == {init}\nNext == UNCHANGED x\nHolds == {invariant}\n====\n",
                     "E.cfg": "INIT Init\nNEXT Next\nINVARIANT Holds\n"})
         variables = {"DEPLOY_KEY": SECRET, "SIZE": "3", "A": "a", "B": "b"}
         text = self.run_verb(exit_code, "explore", "E.tla", "--junit", "r.xml", "--html", "r.html", env=variables)
