@@ -52,6 +52,15 @@ class NewCheckpointTest(EntityTest):
         failures = self.failures(1, "--resume", "c")
         self.assertEqual([(key, line) for key, line, _ in failures], [("b", 3)])
 
+    def test_the_module_of_the_patterns_may_be_added(self):
+        self.use(KEYS + DONE, "a submit")
+        text = (self.folder / "M.tla").read_text().replace(", Kelpie", "")
+        self.write({"M.tla": text})
+        self.check(0, "t.log", *CHECK, "--checkpoint", "c")
+        pasted = 'INSTANCE Kelpie\nIgnoredLines == Matches(event.op, "^p")\n===='
+        self.write({"M.tla": text.replace("====", pasted), "t.log": stamped((1, "ping"), (2, "a submit"))})
+        self.assertEqual([(key, line) for key, line, _ in self.failures(1, "--resume", "c")], [("a", 2)])
+
     def test_a_rule_may_not_change(self):
         self.save("")
         self.write(mapping(PING + KEYS + DONE, rules=RULES.replace("Run(event.n)", "\\E n \\in 1..40 : Run(n)")))
