@@ -238,9 +238,10 @@ class IgnoredLines(OutputsTest):
         usual = [f"DEBUG header key={SECRET}", f"DEBUG using {SECRET}"]
         base, same = runs("a", usual), runs("bb", usual)
         other = runs("ccc", [f"DEBUG header key=new{SECRET}", usual[1], f"DEBUG lost {SECRET}"])
-        self.run_verb(0, "diff", "--map", "M.tla", "--base", *base, "--save-baseline", "baseline")
+        diff = ("diff", "--map", "M.tla", "--ignore", "time")
+        self.run_verb(0, *diff, "--base", *base, "--save-baseline", "baseline")
         self.assertNotIn(SECRET, self.text_of("baseline"))
-        against = ("diff", "--map", "M.tla", "--baseline", "baseline", "--head")
+        against = (*diff, "--baseline", "baseline", "--head")
         self.run_verb(0, *against, *same)
         self.run_verb(0, *against, *same, "--show-ignored")
         hidden = self.run_verb(1, *against, *other, "--html", "r.html", "--save-json", "r.json")

@@ -40,6 +40,8 @@ CASES = [
     ("check - --spec Tickets.tla",),
     (f"check {SOURCE}/docs/search/leavers.jsonl --spec {SOURCE}/docs/search/Crew.tla --max-frontier 100",),
     ("check --project missing.toml",),
+    ("check --project away.toml",),
+    ("check --junit run/a.log run/b.log --map OfficeLog.tla",),
     (INIT,),
     (INIT + " --out Draft.tla", ("office.log", "buyer=fay", "buyer=fay till=3")),
     (INIT + " --out Other.tla", ("office.log", "left=66", "left=67")),
@@ -67,6 +69,7 @@ class Troubleshooting(EvidenceTest):
             "run/b.log": "payment taken buyer=ann seats=1\n",
             "tied/a.log": "2025-03-01 09:00:00 seats reserved buyer=ann seats=1 left=99\n",
             "tied/b.log": "2025-03-01 09:00:00 payment taken buyer=ann seats=1\n",
+            ".git": "", "away.toml": '[report]\njunit = "../report.xml"\n',
             "missing.toml": '[[check]]\nname = "runs"\ntraces = "head/*/"\n'})
         done = run_verb(self.folder, *command.split(), input=json_lines(RACE))
         return done.stdout + done.stderr
