@@ -104,7 +104,7 @@ class OriginsTest(Project):
         self.assertNotIn("note", self.report(0, "r.json", "--save-json", "all.json"))
         self.set_program(900000)
         for result in ("r.json", "all.json"):
-            self.assertIn("sum.c has changed [other-sources]", self.report(3, result))
+            self.assertIn("sum.c has changed [other-sources]", self.report(2, result))
         self.write("kelpie.toml", '[defaults]\naccept-doubt = "other-sources"\n')
         self.assertIn("[other-sources] (accepted)", self.report(0, "r.json"))
         self.folder, result = self.outside, self.folder / "r.json"

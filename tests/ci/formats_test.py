@@ -175,7 +175,8 @@ class AnnotationTest(FormatTest):
 
     def test_hostile_text_is_no_command(self):
         traces = self.write_hostile_traces() + [self.write_trace("::kelpie-00000000::", put(1))]
-        self.assertIn("error", [name for name, _, _ in workflow_commands(self.check(1, *traces).stdout)])
+        self.assertIn("error", [name for name, _, _ in workflow_commands("\n".join(HOSTILE_TEXTS))])
+        self.assertEqual(workflow_commands(self.check(1, *traces).stdout), [])
         for trace, text in zip(traces, HOSTILE_TEXTS + [HOSTILE_NAME]):
             commands = workflow_commands(self.check(1, traces[-1], trace, "--github").stdout)
             self.assertEqual([name for name, _, _ in commands], ["error", "notice", "notice"])

@@ -68,11 +68,11 @@ class OutputSchemaTest(RepositoryTest):
         self.write_model("PROPERTY Fills")
         self.write_trace("runs/open.jsonl", {"action": "Put"}, take(6))
         self.write_trace("runs/gap.jsonl", take(1))
-        for code, field, words in ((0, "sensitivity", "good.jsonl --sensitivity"), (0, "liveness", "good.jsonl"),
+        for code, field, words in ((2, "sensitivity", "good.jsonl --sensitivity"), (2, "liveness", "good.jsonl"),
                                    (0, "hidden", "gap.jsonl --hidden Put"), (1, "open_arguments", "open.jsonl"),
                                    (1, "explanations", "bad.jsonl --guards z3"),
                                    (1, "divergences", "bad.jsonl --keep-going"),
-                                   (0, "shard", "good.jsonl --shard 1/1 --coverage")):
+                                   (2, "shard", "good.jsonl --shard 1/1 --coverage")):
             with self.subTest(field):
                 self.assertTrue(self.output(code, "check", f"check runs/{words} {SPEC}")[field])
 
