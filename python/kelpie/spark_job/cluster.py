@@ -79,7 +79,7 @@ def run_on_spark(spark: Any, store_of: StoreOf, arguments: argparse.Namespace, o
         return [Sample(*one) for _, one in sorted(samples)]
 
     job = plan_job(find_kelpie(archive), [*arguments.older, arguments.log], options, store_of, sample_packed)
-    check_outputs(job, report_options)
+    check_outputs(job, report_options, store_of)
     # Only a merge of several results takes up the job's own doubts.
     part_count = max(arguments.parts or count_parts(job.logs, store_of, spark.defaultParallelism), 2)
     sources = [open_source(spark, store_of(log.name), log, part_count) for log in job.logs]

@@ -16,6 +16,13 @@ from .job import FAILURES, URL_FOLDER, Job, JobError, Outcome, is_url, pack
 from .options import REPORT_FILES, split_options
 from .stores import StoreOf, local_store
 
+# How the outputs of the job begin. trace/io/file_content.cpp knows them for the verbs.
+OWN_OUTPUT = re.compile(
+    rb'\{\s*"format":\s*"kelpie\.check/|<\?xml[^>]*>\s*<testsuites name="kelpie |<!-- kelpie |TN:\nSF:[^\n]*\.tla\n|'
+    rb'<!DOCTYPE html>\n<html lang="en"><head>.*--soft:|\{\s*"\$schema".*"driver".*"Kelpie"|\{"entity":.*,"cause":',
+    re.DOTALL)
+OWN_OUTPUT_HEAD_BYTES = 2048
+
 
 def restore_urls(job: Job, result: Any) -> Any:
     """The result with the URLs of the specification and the like."""
@@ -24,8 +31,8 @@ def restore_urls(job: Job, result: Any) -> Any:
     return result
 
 
-def check_outputs(job: Job, options: Sequence[str]) -> None:
-    """`kelpie report` does not know the inputs of the job."""
+def check_outputs(job: Job, options: Sequence[str], store_of: StoreOf = local_store) -> None:
+    """Then removes the earlier reports. `kelpie report` runs too late for that, and knows neither inputs nor URLs."""
     def place(name: str) -> str:
         name = re.sub("^file:/+", "/", name)
         return name if is_url(name) else os.path.realpath(name)
@@ -33,10 +40,18 @@ def check_outputs(job: Job, options: Sequence[str]) -> None:
     files = restore_urls(job, [os.path.relpath(name, job.folder) for name in job.files])
     inputs = {place(name) for name in [*(log.name for log in job.logs), *files]}
     outputs = [word for option, _, word in split_options(options) if option in REPORT_FILES and word]
+    inputs |= {place(word) for option, _, word in split_options(options) if option == "--base-coverage" and word}
+    earlier = []
     for name in [*outputs, *filter(None, [job.failures_file])]:
         if place(name) in inputs:
             raise JobError(f"{name} is an input of the job or another report; choose another name for the report")
         inputs.add(place(name))
+        size = store_of(name).size(name)
+        if size and not OWN_OUTPUT.match(store_of(name).read(name, 0, min(size, OWN_OUTPUT_HEAD_BYTES))):
+            raise JobError(f"{name} is a file that Kelpie did not write; name another report, or remove it first")
+        earlier += [name] if size and name in outputs else []
+    for name in earlier:
+        store_of(name).remove(name)
 
 
 def report(job: Job, kelpie: Sequence[str], outcomes: Iterable[Outcome], options: Sequence[str],

@@ -45,6 +45,9 @@ class Store:
     def put(self, file: Path, name: str) -> None:
         shutil.copyfile(file, name)
 
+    def remove(self, name: str) -> None:
+        os.remove(os.path.realpath(name))
+
     def content(self, name: str) -> bytes:
         return self.read(name, 0, self.size(name) or 0)
 
@@ -122,3 +125,8 @@ class UrlStore(Store):
         with contextlib.closing(system.create(path, True)) as stream, open(file, "rb") as content:
             while block := content.read(UPLOAD_BLOCK_BYTES):
                 stream.write(block)
+
+    def remove(self, name: str) -> None:
+        system, path = self.locate(name)
+        system.delete(path, False)
+        self.sizes.pop(name, None)

@@ -89,7 +89,7 @@ class DoubtsTest(EvidenceTest):
         self.assertIn("steal", self.run_verb(3, "diff", "a.log", "b.log", "--map", "M.tla"))
         self.write({f"{side}/{run}/a.log": LOG + more for run in range(6)
                     for side, more in (("base", ""), ("head", "op=steal who=bob\n"))})
-        self.assertRegex(self.run_verb(1, *SETS, "--map", "M.tla"), "gained .*steal")
+        self.assertRegex(self.run_verb(1, *SETS, "--map", "M.tla", "--show-ignored"), "gained .*steal")
 
     def test_the_verbs_that_only_read(self):
         event = {"action": "Acquire", "args": {"w": "ann"}}

@@ -6,10 +6,16 @@ import os
 import re
 import signal
 import subprocess
+import sys
 import unittest
 import zlib
+from pathlib import Path
 
 from evidence_fixture import BIN, LOCK, LOCK_RULES, EvidenceTest, mapping, run_verb
+
+sys.path.insert(0, str(Path(__file__).resolve().parents[3] / "python"))
+from kelpie.spark_job.job import Job, JobError  # noqa: E402
+from kelpie.spark_job.merge import check_outputs  # noqa: E402
 
 GOOD = "op=acquire who=ann\nop=release who=ann\n"
 CHECK = ("good.log", "--map", "M.tla")
@@ -154,6 +160,18 @@ class Kill(OutputsTest):
         self.run_verb(3, "report", ".", "--save-json", "r.json")
         self.check(3, *CHECK, "--coverage", "--covered", "r.json", "--save-json", "r.json")
         self.assertIn("good.log", self.text_of("r.json"))
+
+
+class SparkJob(OutputsTest):
+    def test_it_removes_its_earlier_reports_and_replaces_nothing_else(self):
+        self.check(0, *CHECK, *ALL_REPORTS)
+        job = Job((), 2, (), {}, str(self.folder), (), (), None)
+        check_outputs(job, [f"{option}={self.folder / name}" for option, name in REPORTS.items()])
+        self.assertEqual(list(self.folder.glob("r.*")), [])
+        log = str(self.folder / "good.log")
+        for arguments in ((job, ["--junit", log]), (job._replace(failures_file=log), [])):
+            self.assertRaisesRegex(JobError, "did not write", check_outputs, *arguments)
+        self.assertEqual(self.text_of("good.log"), GOOD)
 
 
 class Environment(OutputsTest):
