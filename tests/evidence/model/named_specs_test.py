@@ -72,8 +72,8 @@ class NamedSpecsTest(EvidenceTest):
         self.write(DOOR, {"Old.tla": "---- MODULE Old ----\n====\n",
                           "Door.trace.cfg": "\\* REPLACES Old\nINIT Init NEXT Next"},
                    trace(["Door"], [{"action": "Push"}]))
-        self.assertRegex(self.check(0, "t.jsonl", "--spec", "Old.tla"), r"no events of Old.*\[replaced-spec]")
-        self.check(2, "t.jsonl", "--spec", "Old.tla", "--strict")
+        self.assertRegex(self.check(2, "t.jsonl", "--spec", "Old.tla"), r"no events of Old.*\[replaced-spec]")
+        self.check(0, "t.jsonl", "--spec", "Old.tla", "--accept-doubt", "replaced-spec")
         self.check(0, "t.jsonl", "--spec", "Door.tla", "--strict")
 
 

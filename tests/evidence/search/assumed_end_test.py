@@ -25,7 +25,7 @@ RULES = r"""Mapping == \/ event.op = "in" /\ HandIn(event.bag)
 """
 SPEC = ("t.jsonl", "--spec", "Laundry.tla")
 MAPPED = ("t.log", "--map", "M.tla")
-HINT = "if the run is over, --assume-end makes pending work a violation"
+HINT = "give --assume-end if the run is over"
 
 # A worker that is killed between End and Ack leaves its job unsettled, unless another worker runs it again.
 QUEUE = {
@@ -92,9 +92,9 @@ class AssumedEndTest(EvidenceTest):
     def use_log(self, text, declarations=""):
         self.write(LAUNDRY, mapping(f"{declarations}\n{RULES}", extends="Laundry"), {"t.log": log(text)})
 
-    def test_a_pass_names_the_option_that_makes_it_a_violation(self):
+    def test_the_doubt_names_the_option_that_makes_it_a_violation(self):
         self.use_log("in 1, in 2, wash 1")
-        self.assertIn(HINT, self.check(0, *MAPPED))
+        self.assertIn(HINT, self.check(2, *MAPPED))
         report = self.check(1, *MAPPED, "--assume-end")
         self.assertRegex(report, r"AllWashed: violated.*\n.* since event 2 \(t.log:2\).* b = 2")
         self.assertIn("replay: kelpie check t.log --map M.tla --assume-end\n", report)
@@ -110,7 +110,7 @@ class AssumedEndTest(EvidenceTest):
         self.use_log("in 1, wash 1")
         project = '[[check]]\nname = "runs"\ntraces = "*.log"\nmap = "M.tla"\n'
         self.write({"u.log": log("in 3"), "kelpie.toml": project})
-        self.assertIn(HINT, self.check(0))
+        self.assertIn(HINT, self.check(2))
         self.write({"kelpie.toml": project + "assume-end = true\n"})
         checks = json.loads(self.check(1, "--json"))["checks"]
         self.assertEqual([check["verdict"] for check in checks], ["conforms", "violates"])
@@ -124,7 +124,7 @@ class AssumedEndTest(EvidenceTest):
 
     def test_the_order_that_explains_the_events_may_leave_work(self):
         self.use_trace(step("Wash", 1, node="a"), step("HandIn", 1, node="b"), step("HandIn", 2, node="b"))
-        self.check(0, *SPEC)
+        self.check(2, *SPEC)
         self.check(1, *SPEC, "--assume-end")
 
     def test_a_call_without_a_return_may_do_the_work(self):
@@ -154,7 +154,7 @@ class AssumedEndTest(EvidenceTest):
 
     def test_each_entity_with_pending_work_violates(self):
         self.use_log("in 1, in 2, in 3, wash 2", "Entities == {event.bag}")
-        self.assertIn(HINT, self.check(0, *MAPPED))
+        self.assertIn(HINT, self.check(2, *MAPPED))
         counts = self.check_json(1, *MAPPED, "--assume-end")["entities"]["counts"]
         self.assertEqual((counts["violating"], counts["pending"]), (2, 0))
         self.check(0, *MAPPED, "--assume-end", "--entity", "2")
