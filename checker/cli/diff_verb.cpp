@@ -19,6 +19,7 @@
 #include "checker/os/stack.h"
 #include "checker/report/json.h"
 #include "checker/report/text.h"
+#include "checker/report/unknown_lines.h"
 #include "trace/file/json_builder.h"
 #include "trace/io/output_file.h"
 
@@ -214,6 +215,18 @@ Result<DiffOutput> DiffProject(const DiffArguments& command_line, const std::vec
   return all;
 }
 
+// A comparison stops at the first unknown line, so a check lists those of all runs.
+std::string UnknownLinesOfRuns(const DiffArguments& arguments) {
+  CheckOptions options = arguments.options.check;
+  if (arguments.mode == DiffArguments::Mode::kRevisions) options.specs = {arguments.revisions[1]};
+  options.budget.repairs_max = 0;
+  options.budget.time_limit = nullptr;  // it has ended with the comparison, as has the display of progress
+  options.progress = {};
+  options.evaluation.print = nullptr;
+  const Result<std::vector<TraceResult>> results = CheckTraces(arguments.traces, options);
+  return results ? report::UnknownLinesText(*results) : "";
+}
+
 int DiffAndPrint(DiffArguments& arguments, const std::vector<std::string>& words, std::ostream& out,
                  std::ostream& err) {
   using Mode = DiffArguments::Mode;
@@ -232,6 +245,7 @@ int DiffAndPrint(DiffArguments& arguments, const std::vector<std::string>& words
   const Error& error = output.error();
   if (error.kind != Error::Kind::kBadInput) return ReportError(error, err);
   err << error.message << "\n";
+  if (error.code == "other-line") err << UnknownLinesOfRuns(arguments);
   const char* const format = arguments.mode == Mode::kRuns        ? diff::kRunsFormat
                              : arguments.mode == Mode::kRevisions ? diff::kRevisionsFormat
                                                                   : diff::kSetsFormat;

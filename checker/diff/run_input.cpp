@@ -104,7 +104,8 @@ Result<void> RunInput::ReadAsCheck() {
   CheckOptions options = driver::ForVerdictOnly(options_.CheckOptionsOf(path_));
   options.budget.is_vacuity_wanted = false;
   options.budget.orders.keeps_order = true;
-  const report::CheckCase checked = std::move(driver::CheckTrace(path_, options).front());
+  // This check refuses no unknown line, and so finds the order despite them.
+  const report::CheckCase checked = std::move(driver::CheckTraceAndObligations(path_, options).front());
   if (const auto& orders = checked.result.orders; orders && checked.result.verdict == refine::Verdict::kConforms) {
     const auto is_event = [](const refine::OrderedEvent& one) {
       return one.kind == refine::OrderedEvent::Kind::kEvent;

@@ -33,7 +33,10 @@ StepReader::StepReader(RunInput& input, driver::EventStream events, std::optiona
       side_(std::move(side)),
       operations_(side_ && side_->mapper ? &side_->mapper->use() : nullptr) {
   if (side_) observer_.emplace(side_->loaded.program, events_.merged().header());
-  if (side_ && side_->mapping) side_->mapping->KeepIgnoredText();
+  if (side_ && side_->mapping) {
+    side_->mapping->KeepIgnoredText();
+    if (input.compares_all_lines()) side_->mapping->UseUnknownLines(observe::Mapping::UnknownLineUse::kCount);
+  }
   if (horizon > 0) causality_.emplace(horizon);
 }
 
@@ -214,6 +217,10 @@ Result<bool> StepReader::Translate(const trace::Event& event, Step& step) {
   }
   if (side_->mapping) {
     eval::Result<observe::SaidEvent> translated = side_->mapper->MapLine(event, events_.where());
+    if (!translated.ok() && side_->mapping->OtherLineOf(translated.error()) != nullptr) {
+      return Reject({"other-line", "no rule takes this line, and IgnoredLines does not describe it", "", "",
+                     "add a rule for such lines, or describe them in IgnoredLines if they are no steps"});
+    }
     if (!translated.ok()) {
       return tl::unexpected<Failure>({"bad-mapping", PlaceText(events_.where()) +
                                                          ": the mapping cannot read this event\n" +

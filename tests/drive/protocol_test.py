@@ -96,7 +96,7 @@ class RequestsTest(DriveTest):
         """)
         self.adapter({"Tick": ["by"]}, "if action == 'Tick': s.n += 2; return {'args': {'now': s.n}}")
         self.assertEqual(shrunk(self.violation("--depth", 5)), ["Tick 2"])
-        self.adapter({"Tick": ["now"]})
+        self.adapter({"Tick": ["now"]}, "if action == 'Tick': return {'args': {'by': 1}}")
         self.assertEqual(self.drive(0)["drawn"], ["Tick"])
         self.write("Spec.tla", (self.root / "Spec.tla").read_text().replace(": Tick(by, now)", ": Tick(by, 2 * now)"))
         self.assertIn("bound the set in the model file", self.text(3))
@@ -145,10 +145,10 @@ class OutcomesTest(DriveTest):
 
     def test_failed_is_no_step_and_is_listed_under_vacuity(self):
         self.counter("if action == 'Reset': return {'outcome': 'failed'}")
-        result = self.drive(0)
+        result = self.drive(2)
         self.assertEqual(result["inputs"]["Reset"]["failed"], result["inputs"]["Reset"]["sent"])
         self.assertEqual(result["vacuity"]["never_taken"], ["Reset"])
-        self.drive(2, "--strict")
+        self.drive(2, "--strict", "--accept-doubt", "unused-input")
         self.counter()
         self.drive(0, "--strict")
 
@@ -158,7 +158,7 @@ class OutcomesTest(DriveTest):
 
     def test_unknown_ends_the_run(self):
         self.counter("if action == 'Add': return {'outcome': 'unknown'}")
-        self.drive(0, "--runs", 5, "--depth", 100)
+        self.assertIn("the input Add never took effect", self.text(2, "--runs", 5, "--depth", 100))
         names = [one.get("action") or one["kind"] for one in self.take_requests()]
         self.assertEqual({after for name, after in zip(names, names[1:]) if name == "Add"}, {"init"})
 
@@ -246,7 +246,9 @@ class TraceFormatTest(DriveTest):
                                                    {"action": "Read", "node": "b"}))
 
     def test_older_traces_keep_their_meaning(self):
-        self.check(0, {"action": "Add", "args": {"k": 3}, "outcome": "failed"}, {"action": "Read", "args": {"v": 3}})
+        events = {"action": "Add", "args": {"k": 3}, "outcome": "failed"}, {"action": "Read", "args": {"v": 3}}
+        self.check(2, *events)
+        self.check(0, *events, options=("--accept-doubt", "unread-event-field"))
         self.write("Log.tla", r"""
             ---- MODULE Log ----
             EXTENDS Spec

@@ -6,11 +6,12 @@ import re
 import unittest
 from datetime import datetime, timedelta
 
-from evidence_fixture import LOCK, EvidenceTest, json_lines, mapping
+from evidence_fixture import LOCK, LOCK_RULES, EvidenceTest, json_lines, mapping
 
 SETS = ("diff", "--base", "base", "--head", "head")
 LOG = "op=acquire who=ann\nop=release who=ann\n"
-DAMAGED = '{"op": "acquire", "who": "ann"}\n{"op": "rel\n{"op": "release", "who": "ann"}\n'
+LOSSY = LOG.replace("\n", "\nimuxsock lost 3 messages\n", 1)
+MAPPING = mapping(LOCK_RULES + 'IgnoredLines == "op" \\notin DOMAIN event\n')
 
 
 class DoubtsTest(EvidenceTest):
@@ -49,24 +50,23 @@ class DoubtsTest(EvidenceTest):
             self.batch("again", slowness)
             self.run_verb(exit_code, *SETS, "--noise", "again")
 
-    def test_a_damaged_line_may_hide_or_make_a_difference(self):
-        self.write(LOCK, mapping(), {"whole.jsonl": DAMAGED.replace('{"op": "rel\n', ""), "damaged.jsonl": DAMAGED,
-                                     "other.jsonl": DAMAGED.replace('{"op": "rel\n', "").replace("ann", "bob", 1)})
-        for other, exit_code in ("whole.jsonl", 0), ("other.jsonl", 1):
-            words = ("diff", other, "damaged.jsonl", "--map", "M.tla")
-            self.run_verb(exit_code, *words, *self.assert_in_doubt("damaged-line", *words))
+    def test_lost_lines_may_hide_or_make_a_difference(self):
+        self.write(LOCK, MAPPING, {"whole.log": LOG, "lossy.log": LOSSY, "longer.log": LOG * 2})
+        for other, exit_code in ("whole.log", 0), ("longer.log", 1):
+            words = ("diff", other, "lossy.log", "--map", "M.tla")
+            self.run_verb(exit_code, *words, *self.assert_in_doubt("lost-lines", *words))
 
     def test_revisions_weigh_the_doubts_of_their_checks(self):
-        self.write(LOCK, mapping(), {"damaged.jsonl": DAMAGED})
-        words = ("diff", "--base-spec", "Lock.tla", "--head-spec", "Lock.tla", "--map", "M.tla", "damaged.jsonl")
-        self.assertIn("no verdict changes", self.run_verb(0, *words, *self.assert_in_doubt("damaged-line", *words)))
+        self.write(LOCK, MAPPING, {"lossy.log": LOSSY})
+        words = ("diff", "--base-spec", "Lock.tla", "--head-spec", "Lock.tla", "--map", "M.tla", "lossy.log")
+        self.assertIn("no verdict changes", self.run_verb(0, *words, *self.assert_in_doubt("lost-lines", *words)))
 
     def test_a_base_in_doubt_is_not_saved(self):
-        self.write(LOCK, mapping(), {f"base/{run}/a.jsonl": DAMAGED for run in range(5)})
-        words = ("diff", "--base", "base", "--map", "M.tla", "--save-baseline", "kept.jsonl")
-        self.assertIn("to resolve damaged-line", self.run_verb(2, *words))
+        self.write({f"base/{run}/a.log": LOSSY for run in range(5)})
+        words = ("diff", "--base", "base", "--save-baseline", "kept.jsonl")
+        self.assertIn("to resolve lost-lines", self.run_verb(2, *words))
         self.assertFalse((self.folder / "kept.jsonl").exists())
-        self.run_verb(0, *words, "--accept-doubt", "damaged-line")
+        self.run_verb(0, *words, "--accept-doubt", "lost-lines")
         self.assertTrue((self.folder / "kept.jsonl").exists())
 
     def test_only_times_that_no_execution_repeats_show_a_copy(self):
@@ -85,8 +85,10 @@ class DoubtsTest(EvidenceTest):
                     self.assertEqual("[same-runs]" in self.run_verb(exit_code, *words, "--map", "M.tla"), exit_code > 0)
 
     def test_two_runs_need_a_rule_or_a_declaration_for_each_line(self):
-        self.write(LOCK, mapping(), {"a.log": LOG, "b.log": LOG + "op=steal who=bob\n"})
-        self.assertIn("steal", self.run_verb(3, "diff", "a.log", "b.log", "--map", "M.tla"))
+        self.write(LOCK, mapping(), {"a.log": LOG + "op=ping\n", "b.log": LOG + "op=steal who=bob\n"})
+        refusal = self.run_verb(3, "diff", "a.log", "b.log", "--map", "M.tla")
+        for text in "ping", "steal", "IgnoredLines ==":
+            self.assertIn(text, refusal)
         self.write({f"{side}/{run}/a.log": LOG + more for run in range(6)
                     for side, more in (("base", ""), ("head", "op=steal who=bob\n"))})
         self.assertRegex(self.run_verb(1, *SETS, "--map", "M.tla", "--show-ignored"), "gained .*steal")
@@ -94,9 +96,9 @@ class DoubtsTest(EvidenceTest):
     def test_the_verbs_that_only_read(self):
         event = {"action": "Acquire", "args": {"w": "ann"}}
         self.write({"run/n.jsonl": json_lines([event]), "other/n.jsonl": json_lines([event]),
-                    "run/more/n.jsonl": json_lines([event]), "damaged.jsonl": DAMAGED})
+                    "run/more/n.jsonl": json_lines([event]), "lossy.log": LOSSY})
         for command in ("trace cat run", "trace stats run", "trace verify run", "trace merge run -o -",
-                        "trace convert run copy", "diff run other", "lines damaged.jsonl"):
+                        "trace convert run copy", "diff run other", "lines lossy.log"):
             with self.subTest(command):
                 text = self.run_verb(2, *command.split())
                 [code] = re.findall(r"(?m)^to resolve (\S+): ", text)

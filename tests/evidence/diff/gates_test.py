@@ -77,7 +77,7 @@ class RunsTest(GateTest):
                 "again.log": lines("acquire ann", "release ann", "exit main", "acquire bob")})
             self.check(0, "good.log", "--map", "M.tla", "--require-end", "--strict")
             self.assertIn("EndsFree", self.check(1, "held.log", "--map", "M.tla"))
-            self.check(0, "again.log", "--map", "M.tla")
+            self.assertIn("[open-obligation]", self.check(2, "again.log", "--map", "M.tla"))
             self.assertRegex(self.check(2, "again.log", "--map", "M.tla", "--require-end"),
                              "again.log:4 comes after the end of (the run|bob) at again.log:3")
 
@@ -381,12 +381,11 @@ class RegressionsTest(GateTest):
             self.run_verb(exit_code, "diff", *self.pipeline("base", lambda *_: 7, 1, clock),
                           *self.pipeline("head", lambda stage, _: 7 + (stage == "B"), 1, clock))
 
-    def test_load_is_no_finding_but_fails_strict_and_hides_no_slower_step(self):
+    def test_load_is_no_finding_but_a_doubt_and_hides_no_slower_step(self):
         def under_load(wait, factor=1.0):
             return lambda stage, numbers: 8 * (factor if stage == "C" else 1) + numbers.expovariate(1 / wait)
         base, head = self.pipeline("base", under_load(2)), self.pipeline("head", under_load(16))
-        self.run_verb(0, "diff", *base, *head)
-        self.assertIn("[slower-machine]", self.run_verb(2, "diff", "--strict", *base, *head))
+        self.assertIn("[slower-machine]", self.run_verb(2, "diff", *base, *head))
         self.run_verb(0, "diff", "--strict", "--base", "head", "--head", "base")
         self.pipeline("head", under_load(16, 1.3))
         self.assertIn("slower  shortest time from B to C", self.run_verb(1, "diff", *base, *head, "--top", "1"))
@@ -415,7 +414,7 @@ class RegressionsTest(GateTest):
         for encoding in ("utf-8-sig", "utf-16"):
             self.write({"ok.txt": accepted.encode(encoding)})
             self.assertIn("ok.txt:3: no finding is", self.diff(0, base, head, "--accept", "ok.txt"))
-        self.assertIn("9 more of [similar-line]", self.diff(2, base, head, "--accept", "ok.txt", "--strict"))
+        self.diff(0, base, head, "--accept", "ok.txt", "--strict")
         self.diff(1, base, self.batch("head", "slow"), "--accept", "ok.txt")
         self.write({"ok.txt": "\neverything\n"})
         self.assertIn("ok.txt:2", self.diff(3, base, head, "--accept", "ok.txt"))
@@ -423,7 +422,7 @@ class RegressionsTest(GateTest):
     def test_a_measure_that_the_head_lacks_is_named(self):
         base, head = self.batch("base"), self.batch("head")
         self.write({name: lines(*(f"{op} {who}" for _, op, who in lock_run(random.Random(name)))) for name in head})
-        self.assertIn("[missing-measure]", self.diff(2, base, head, "--strict"))
+        self.assertIn("[missing-measure]", self.diff(2, base, head))
         self.assertIn("no head run has", self.diff(3, base, head, "--latency", "Acquire:Release"))
 
     def test_large_and_decimal_numbers_are_amounts(self):
@@ -441,12 +440,12 @@ class RegressionsTest(GateTest):
 
     def test_two_runs_are_read_as_check_reads_them(self):
         self.write({"a.log": lines("acquire ann"), "b.log": lines("acquire ann", "panic ann")})
-        self.assertIn("[other-ignored-lines]", self.run_verb(2, "diff", "a.log", "b.log", "--map", "M.tla", "--strict"))
+        self.assertIn("b.log:2: error[other-line]", self.run_verb(3, "diff", "a.log", "b.log", "--map", "M.tla"))
         self.write({"a.log": lines("acquire 19.99"), "b.log": lines("acquire 1999.5")})
         self.run_verb(1, "diff", "a.log", "b.log", "--map", "M.tla")
         self.write(mapping(log_fields='[node |-> "n", kind |-> event.phase, outcome |-> "failed"]'),
-                   {"a.log": "phase=call op=acquire\nphase=return op=acquire\n"})
-        self.run_verb(0, "diff", "a.log", "a.log", "--map", "M.tla")
+                   dict.fromkeys(("a.log", "b.log"), "phase=call op=acquire\nphase=return op=acquire\n"))
+        self.run_verb(0, "diff", "a.log", "b.log", "--map", "M.tla")
         self.write({"t.jsonl": json_lines({"kind": kind, "operation": "1", "action": "Acquire", "args": {"w": who}}
                                           for kind, who in (("call", "ann"), ("return", "bob")))})
         for words in (["check"], ["diff", "t.jsonl"]):
