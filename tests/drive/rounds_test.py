@@ -82,7 +82,7 @@ MAPPING = r"""
 class RoundsTest(DriveTest):
     def clients(self, inputs, *bodies, after_round="pass", **fields):
         body = "".join(textwrap.indent(textwrap.dedent(one), "    ") + "\n" for one in bodies)
-        hello = {"format": "kelpie.drive/1.1", "inputs": inputs, "clients": 3, **fields}
+        hello = {"format": "kelpie.drive/1.1", "inputs": inputs, "probes": [], "clients": 3, **fields}
         self.write("adapter.py", SCHEDULER.format(body=body, hello=hello, after_round=after_round))
 
     def counter(self, first="", **fields):
@@ -257,7 +257,7 @@ class RoundsTest(DriveTest):
         self.assertIn("open call of the fair action Lock", result["explanations"][0]["remark"])
         self.lock(["while s.holder: yield WAIT"], "answer['idle'] = True")
         self.write("Spec.cfg", "INIT Init\nNEXT Next")
-        self.assertIn("no SPECIFICATION with WF or SF", self.text(2, "--strict", "--runs", 4))
+        self.assertIn("no SPECIFICATION with WF or SF", self.text(2, "--runs", 4))
 
     @with_enough_time(1)
     def test_a_lost_wake_up_is_a_violation_after_the_timeout(self, seconds):
@@ -332,9 +332,9 @@ class RoundsTest(DriveTest):
             self.counter(**fields)
             self.assertIn(part, self.text(3))
         self.counter(sesion="k")
-        self.assertIn("unknown field sesion", self.text(2, "--strict"))
+        self.assertIn("unknown field sesion", self.text(2))
 
-    def test_clients_that_never_overlap_are_a_doubt(self):
+    def test_clients_that_never_overlap_are_advice(self):
         self.counter()
         self.assertIn("no-overlap", json.dumps(self.drive(2, "--strict", "--depth", 1)))
 

@@ -160,9 +160,10 @@ class ReplayTest(DriveTest):
         self.counter()
         self.assertEqual(self.drive(0, "--replay", "saved/shrunk.jsonl", "saved/run.jsonl")["runs"], 0)
         self.spec(COUNTER.replace("<= 6", "<= 4"))
-        result = self.drive(0, "--replay", "saved/shrunk.jsonl")
+        result = self.drive(2, "--replay", "saved/shrunk.jsonl")
         self.assertEqual(result["replays"][0]["skipped"], ["line 4: Add(k = 3)"])
-        self.assertIn("skipped the input", self.text(0, "--replay", "saved/shrunk.jsonl"))
+        self.assertIn("skipped the input", self.text(0, "--replay", "saved/shrunk.jsonl", "--accept-doubt",
+                                                     "skipped-input"))
 
     def test_the_project_file_names_a_command_and_its_replays(self):
         self.write("kelpie.toml", f"""
