@@ -37,7 +37,7 @@ class HiddenChangesTest(TillTest):
                 self.record("head", runs(1, 9), name)
                 self.assertRegex(self.diff(1, "--top", "1"), "slower  95th percentile")
                 self.record("head", runs(2, 9), name)
-                self.assertIn("[slower-machine]", self.diff(0))
+                self.assertIn("[slower-machine]", self.diff(2))
             for path in self.folder.glob(f"*/*/{name}"):
                 path.unlink()
 
@@ -86,8 +86,8 @@ class HiddenChangesTest(TillTest):
                     self.record(side, lambda numbers: "".join(
                         line_of("json", datetime(2030, 1, 1) + timedelta(seconds=i + numbers.random()), "INFO", "done",
                                 fields) for i, fields in enumerate(records)))
-                self.assertEqual("[uncompared-field]" in self.diff(0), records is beyond)
-            self.assertRegex(self.diff(2, "--strict"), expected + r".*\[uncompared-field\]")
+                found = self.diff(2 if records is beyond else 0)
+            self.assertRegex(found, expected + r".*\[uncompared-field\]")
             self.assertNotIn("[uncompared-field]", self.diff(0, "--ignore", f"args.{next(iter(beyond[0]))}"))
 
     def test_the_request_time_of_an_access_log_is_a_duration(self):
@@ -212,7 +212,7 @@ class HiddenChangesTest(TillTest):
         for count, exit_code in ((1, 0), (9, 2)):
             self.record("base", mails(count))
             self.record("head", mails(count))
-            found = self.diff(exit_code, "--strict")
+            found = self.diff(exit_code)
         self.assertRegex(found, r"50 % of the lines of the base .* one run only.*INFO mailed.*\[uncompared-field\]")
 
     def test_a_constant_links_no_lines(self):
