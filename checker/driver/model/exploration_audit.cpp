@@ -277,7 +277,10 @@ void WeighDoubtsOfModel(std::span<const std::string> accepted, bool is_strict, r
     return;
   }
   result.fails_strict = true;
-  explore::FailAtLimit(result, trace::PreventsPass(explored.doubts, false) ? "--accept-doubt" : "--strict", 0);
+  const auto is_advice = [](const trace::Doubt& one) { return one.prevents_pass(true) && !one.prevents_pass(false); };
+  const bool is_for_advice =
+      is_strict && result.outcome == Outcome::kOk && std::ranges::any_of(explored.doubts, is_advice);
+  explore::FailAtLimit(result, is_for_advice ? "--strict" : "--accept-doubt", 0);
 }
 
 }  // namespace kelpie::driver

@@ -268,7 +268,7 @@ std::optional<FinishedDraft> MakeDraft(const Inputs& inputs, Trials& trials) {
   draft.end_condition = EndCondition(inputs, draft);
   if (!draft.end_condition.empty())
     draft.notes.emplace_back(
-        "a run with unfinished work conforms until LogFields marks the end of each process; the comment below "
+        "a run with unfinished work has no verdict until LogFields marks the end of each process; the comment below "
         "LogFields proposes how");
   return finished;
 }

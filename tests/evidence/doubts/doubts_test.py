@@ -67,7 +67,7 @@ class Doubts(EvidenceTest):
         self.assertEqual(codes(users, 2, "--config", "Lock.cfg"), overridden)
         self.write({"Lock.trace.cfg": model})
         self.assertEqual(codes(users, 2), overridden)
-        text = self.check(0, "t.jsonl", "--spec", "Lock.tla")
+        text = self.check(2, "t.jsonl", "--spec", "Lock.tla")
         self.assertIn('overrides Lock.trace.cfg: Users is {"ann"}, not {', text)
         self.assertEqual(codes(users, 0, "--constant", 'Users={"ann", "cy"}'), [])
         self.write({"Lock.trace.cfg": LOCK["Lock.cfg"]})

@@ -220,8 +220,9 @@ class Lives(EntityTest):
     def test_liveness_is_pending_until_the_run_has_ended(self):
         lines = ",".join(["b submit", "c submit"] + life("a"))
         self.use(KEYS + DONE, lines, END, "PROPERTY Ends\n")
-        self.assertEqual(self.failures(0), [])
-        self.check(2, "t.log", *CHECK, "--require-end")
+        self.assertEqual(self.failures(2), [])
+        self.assertEqual(self.failures(0, "--accept-doubt", "open-obligation"), [])
+        self.check(2, "t.log", *CHECK, "--accept-doubt", "open-obligation", "--require-end")
         self.write({"t.log": log(lines + ", exit")})
         cause = "the property Ends does not hold"
         for options in ([], ["--max-entities", "640"]):

@@ -228,7 +228,7 @@ class EntityStartsTest(EvidenceTest):
         self.assert_last_line_decides(steps, ("Over", 40), "--hidden", "Fee")
         self.assert_last_line_decides(steps, ("Over", 40), model="PROPERTY Darkens")
         lit = steps_of([("Dark", 0), *steps, ("Toggle", 0)])
-        self.assertIn("1 pending", self.check(0, *self.cards(lit, model="PROPERTY Darkens")))
+        self.assertIn("1 pending", self.check(2, *self.cards(lit, model="PROPERTY Darkens")))
 
     def test_an_unlogged_value_of_init(self):
         spec = CARD.replace("limit = 0", r"limit \in Nat")
@@ -376,7 +376,7 @@ Next == \E p \in {"a", "b"} : (\E n \in Nat : Pay(p, n) \/ Tag(n)) \/ \E s \in S
     def test_liveness_is_followed_from_the_assumed_start(self):
         lines = [line("pay", 900, 0), line("ship"), line("close")]
         self.assertIn("1 entity, 1 assumed\n", self.check(0, *self.orders(lines, model="PROPERTY Closes")))
-        self.assertIn("1 pending", self.check(0, *self.orders(lines[:2], model="PROPERTY Closes")))
+        self.assertIn("1 pending", self.check(2, *self.orders(lines[:2], model="PROPERTY Closes")))
         self.check(1, *self.orders([line("pay", 900, 1), line("ship")], model="PROPERTY Closes"))
 
     def test_a_property_that_the_sample_violates_is_inconclusive(self):

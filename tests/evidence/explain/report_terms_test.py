@@ -137,11 +137,11 @@ class PlaceTest(EvidenceTest):
         self.door("", WITH_END)
         self.write({"Door.cfg": MODEL + "PROPERTY Closes\n", "run/a.log": stamped((1, "opened"), (2, "bye")),
                     "run/b.log": stamped((3, "passed"))})
-        text = self.check(0, "run", "--map", "M.tla")
+        text = self.check(2, "run", "--map", "M.tla")
         self.assertIn("since event 1 (a.log:1)", text)
-        self.assertIn("once each process has ended: b has no end, and stops at b.log:1\n", text)
+        self.assertIn("had ended here; b has no end, and stops at b.log:1 [open-obligation]", text)
         self.write(mapping(DOOR_RULES, CLOCK, "Door, Kelpie"), {"gate.log": stamped((1, "opened"))})
-        self.assertIn('LogFields must give the last line the kind "end"', self.check(0, "gate.log", "--map", "M.tla"))
+        self.assertIn('LogFields must give the last line the kind "end"', self.check(2, "gate.log", "--map", "M.tla"))
 
     def test_a_line_after_the_end(self) -> None:
         self.door("", WITH_END)

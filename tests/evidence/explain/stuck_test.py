@@ -134,20 +134,20 @@ class StuckTest(EvidenceTest):
         silent = r" \/ (Flicker /\ UNCHANGED l) \/ (stock.pen >= 0 /\ stock.ink >= 0 /\ lamp \in BOOLEAN /\ l > 0" \
                  r" /\ stock.pen < 99 /\ stock.ink < 99 /\ stock.pen > 50 /\ Flicker /\ l' = l)"
         self.write(SHELF, trace_spec(PLAIN + silent, ""), log(*BAD))
-        stuck = self.assert_blames_take(0)
+        stuck = self.assert_blames_take(2)
         self.assertEqual((stuck["state_count"], len(stuck["explanations"])), (2, 1))
-        self.assertEqual(self.codes(0), ["unread-log"])
-        self.assertIn("only 3 of 5 lines were read", self.explore(0))
-        self.assertEqual(self.result(0, "--workers", "4")["stuck"], stuck)
+        self.assertEqual(self.codes(2), ["unread-log"])
+        self.assertIn("only 3 of 5 lines were read", self.explore(2))
+        self.assertEqual(self.result(2, "--workers", "4")["stuck"], stuck)
         self.write(log(*GOOD))
         self.assertEqual(self.codes(0), [])
         self.write(log(("noise", "", 0)))
-        self.assertEqual(self.codes(0), ["empty-log"])
+        self.assertEqual(self.codes(2), ["empty-log"])
 
     def test_many_states_or_a_limit_prove_nothing(self):
         silent = r" \/ (\E n \in 0..9 : Put(" + '"ink"' + r", n) /\ UNCHANGED l) \/ (Flicker /\ UNCHANGED l)"
         self.write(SHELF, trace_spec(PLAIN + silent + r" \/ (Take(" + '"ink"' + r", 1) /\ l' = l)", ""), log(*BAD))
-        self.assertIn("not proved: 16 of the 20 states", self.explore(0))
+        self.assertIn("not proved: 16 of the 20 states", self.explore(2))
         self.write(trace_spec())
         self.assertIn("up to line 1 of 5 when the search ended", self.explore(2, "--depth", "2"))
         self.assertEqual(self.codes(1, "--max-explain", "1"), ["incomplete-report"])
@@ -203,20 +203,20 @@ Step == IsPut \/ IsTake"""
         lines = ", ".join(f'[op |-> "{op}", item |-> "{item}", n |-> {n}]' for op, item, n in BAD)
         module = trace_spec()["T.tla"].replace('ndJsonDeserialize("log.ndjson")', f"<<{lines}>>")
         self.write(SHELF, trace_spec(model=UNASKED), {"T.tla": module})
-        self.assert_blames_take(0)
+        self.assert_blames_take(2)
         self.write({"T.tla": module.replace("Log", "Catalog")})
         self.assertEqual(self.codes(0), [])
-        self.assert_blames_take(0, "--cursor", "l")
+        self.assert_blames_take(2, "--cursor", "l")
 
     def test_a_look_at_the_next_line_hides_no_last_line(self):
         self.write(SHELF, trace_spec(is_rule=IS + r" /\ (l < Len(Log) => Log[l + 1].n > 0)", model=UNASKED))
         self.write(log(*GOOD, ("sell", "pen", 1)))
-        self.assertEqual(self.codes(0), ["unread-log"])
+        self.assertEqual(self.codes(2), ["unread-log"])
         pairs = r"Is(op) == l < Len(Log) /\ Log[l].n >= 0 /\ E.op = op /\ l' = l + 1"
         self.write(trace_spec(entry="Log[l + 1]", is_rule=pairs, model=UNASKED), log(("start", "", 0), *GOOD))
         self.assertEqual(self.codes(0), [])
         self.write(log(("start", "", 0), *BAD))
-        self.assertEqual(self.result(0)["stuck"]["position"], 5)
+        self.assertEqual(self.result(2)["stuck"]["position"], 5)
 
     def test_late_silent_steps_are_examined_too(self):
         step = r"""Step == \/ Put("pen", 1) /\ l' = l
@@ -227,7 +227,7 @@ Step == IsPut \/ IsTake"""
 
     def test_a_variable_that_no_step_changes_is_no_cursor(self):
         self.write(SHELF, trace_spec(r"Step == E.n > 0 /\ Flicker /\ UNCHANGED l", UNASKED), log(*GOOD))
-        self.assertEqual(self.codes(0), ["unknown-cursor"])
+        self.assertEqual(self.codes(2), ["unknown-cursor"])
 
     def test_an_invariant_about_the_coming_line_names_it(self):
         self.write(SHELF, trace_spec(PLAIN + "\nFew == l <= Len(Log) => E.n # 3", "INVARIANT Few\n"), log(*GOOD))
@@ -278,11 +278,11 @@ Shows == TLCGet("level") <= Len(Log) /\ stock.pen = E.n"""
         for lines, codes in ((BAD, ["unread-log"]), (BAD[:4], ["unread-log"]), (GOOD[:1] + [("sell", "pen", 1)],
                                                                                 ["unread-log"]), (GOOD, [])):
             self.write(log(*lines))
-            self.assertEqual(self.codes(0), codes)
+            self.assertEqual(self.codes(2 if codes else 0), codes)
         self.write(trace_spec(module, UNASKED + "VIEW Seen\nCONSTRAINT Shows\n", **level))
         for last, codes in ((9, []), (10, ["unread-log"])):
             self.write(log(("is", "pen", 0), ("is", "pen", 4), ("is", "pen", last)))
-            self.assertEqual(self.codes(0), codes)
+            self.assertEqual(self.codes(2 if codes else 0), codes)
 
     def test_the_state_with_the_closest_value_is_shown(self):
         step = r"""Step == \/ Is("put") /\ \E n \in 1..7 : Put(E.item, n)
@@ -299,13 +299,13 @@ Refines == [][Next]_<<stock, lamp>>"""
     def test_a_log_in_a_variable_is_not_passed_in_silence(self):
         step = r"Step == l # <<>> /\ Put(Head(l).item, Head(l).n) /\ l' = Tail(l)"
         self.write(SHELF, trace_spec(step, UNASKED, first="Log", entry="0", is_rule=""), log(*GOOD, *GOOD))
-        self.assertEqual(self.codes(0), ["unknown-cursor"])
+        self.assertEqual(self.codes(2), ["unknown-cursor"])
 
     def test_a_search_that_the_model_ends_blames_no_guard(self):
         step = PLAIN + r""" \/ (Put("pen", 1) /\ l' = l)
 Stop == l = Len(Log) => TLCSet("exit", TRUE)"""
         self.write(SHELF, trace_spec(step, "CONSTRAINT Stop\n"), log(("put", "ink", 1), ("take", "pen", 5)))
-        self.assertEqual((self.result(0)["stuck"]["kind"], self.codes(0)), ("unfinished", ["unread-log"]))
+        self.assertEqual((self.result(2)["stuck"]["kind"], self.codes(2)), ("unfinished", ["unread-log"]))
 
     def test_each_blocked_process_is_listed(self):
         self.write({"T.cfg": "INIT Init\nNEXT Next\n", "T.tla": r"""---- MODULE T ----
@@ -321,7 +321,7 @@ Next == \E self \in {1, 2} : Enter(self)
         module = trace_spec(model=UNASKED)["T.tla"].replace("Json", "CSV", 1).replace("E.n", "1")
         module = module.replace('ndJsonDeserialize("log.ndjson")', 'CSVRead(<<"op", "item">>, ",", "/dev/stdin")')
         self.write(SHELF, trace_spec(model=UNASKED), {"T.tla": module})
-        self.assertIn("only 2 of 3 lines", self.run_verb(0, "explore", "T.tla", input="put,pen\ntake,pen\ntake,pen\n"))
+        self.assertIn("only 2 of 3 lines", self.run_verb(2, "explore", "T.tla", input="put,pen\ntake,pen\ntake,pen\n"))
 
     def test_a_failed_step_is_told_at_its_line(self):
         self.write(SHELF, trace_spec(model=BY_DIAMETER + "INVARIANT Small\n"), log(*GOOD[:2], ("put", "pen", 4), *GOOD))

@@ -294,10 +294,10 @@ Next == \E s \in {"n", "w"} : Supply(s)
             (self.folder / "SMap.cfg").unlink(missing_ok=True)
             summary = self.run_verb(0, "init", "--spec", "S.tla", "log")
             draft = (self.folder / "SMap.tla").read_text()
-            has_note = "a run with unfinished work conforms" in summary
+            has_note = "a run with unfinished work has no verdict" in summary
             self.assertEqual((has_note, 'THEN "end"' in draft), (is_proposed,) * 2, name)
         self.write({"lost": steps.replace("op=purge job=b\n", "op=bye\n")})
-        self.assertIn("property Ends: pending", self.check(0, "lost", "--map", "SMap.tla"))
+        self.assertIn("property Ends: pending", self.check(2, "lost", "--map", "SMap.tla"))
         self.write({"SMap.tla": draft.replace("LogFields == <<>>\n", "").replace("\\* LogFields ==", "LogFields ==")})
         self.check(0, "log", "--map", "SMap.tla", "--require-end")
         self.assertIn("property Ends: violated", self.check(1, "lost", "--map", "SMap.tla"))

@@ -539,7 +539,7 @@ class Doubts(ModelTest):
                 self.write(files)
                 self.assertRegex(self.explore(2), rf"(?s)a violation was found, but.*state 3.*P is violated.*\[{code}]")
                 self.explore(1, "--accept-doubt", code)
-                self.assertIn(f"[{code}]", self.tlc(13 if code == "model-view" else 12))
+                self.assertRegex(self.tlc(13 if code == "model-view" else 12), r"`top`.* not used|the VIEW omits")
 
     def test_each_report_fails_with_a_doubt(self):
         self.write(kiln("SPECIFICATION Spec\nPROPERTY Safe\n"))

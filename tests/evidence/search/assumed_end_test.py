@@ -117,7 +117,8 @@ class AssumedEndTest(EvidenceTest):
 
     def test_another_order_may_do_the_work(self):
         self.use_trace(step("WashAll", node="a"), step("HandIn", 1, node="b"))
-        self.check(0, *SPEC, "--assume-end")
+        self.check(0, *SPEC, "--assume-end", "--order", "causal")
+        self.assertIn("nothing is open so far", self.check(0, *SPEC, "--order", "causal"))
         self.check(1, *SPEC, "--assume-end", "--assume-order")
         self.use_trace(step("WashAll", node="a"), step("HandIn", 1, node="b"), step("HandIn", 2, node="a"))
         self.check(1, *SPEC, "--assume-end")
@@ -172,7 +173,7 @@ class AssumedEndTest(EvidenceTest):
 
     def test_lost_events_may_have_done_the_work(self):
         self.use_trace(step("HandIn", 1), {"kind": "lost", "lost_count": 1})
-        self.check(0, *SPEC, "--assume-end")
+        self.check(0, *SPEC, "--assume-end", "--accept-doubt", "lost-events")
 
     def test_a_minimized_trace_still_violates_the_property(self):
         events = [step("HandIn", 1), step("HandIn", 2), step("Wash", 2), step("HandIn", 3)]
