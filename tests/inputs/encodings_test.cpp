@@ -116,7 +116,7 @@ TEST_F(Encodings, ADelimitedStreamIsChecked) {
   EXPECT_TRUE(Exits(ThroughPipe(begun, trace::cli::RunTrace, {"cat", Path("pipe"), "--from", "1"}), 0, "seven"));
   for (std::size_t size = 1; size < wrong.size(); ++size)
     EXPECT_TRUE(Exits(CheckText(begun + wrong.substr(0, size)), 0, "the last message is cut off")) << size;
-  EXPECT_TRUE(Exits(CheckText(begun + Delimited(IncX(2, 2) + "\x78\x01")), 0, "[unknown-fields]"));
+  EXPECT_TRUE(Exits(CheckText(begun + Delimited(IncX(2, 2) + "\x78\x01")), 2, "[unknown-fields]"));
   EXPECT_TRUE(Exits(CheckText(begun + begun), 3, "misplaced-header"));
   EXPECT_TRUE(Exits(CheckText(begun + "\xFF\xFF\xFF\xFF\xFF"), 3, "bad-frame"));
   EXPECT_TRUE(Exits(CheckText(begun + "\xFF\xFF\xFF\x7F"), 3, "too-long"));

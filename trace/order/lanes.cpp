@@ -8,6 +8,7 @@
 
 #include "trace/file/follower.h"
 #include "trace/file/log/log_folder.h"
+#include "trace/file/log/related_logs.h"
 #include "trace/file/run.h"
 #include "trace/order/log_order.h"
 #include "trace/order/time_window.h"
@@ -45,8 +46,15 @@ file::ReadWarnings Lanes::Warnings() const {
     const file::ReadWarnings own = sources_[i].reader ? sources_[i].reader->Warnings() : facts_[i].warnings;
     all.insert(all.end(), own.begin(), own.end());
     const FileFacts& facts = facts_[i];
+    // Without a time stamp, an empty file could not be joined with the parts that only their times have joined.
+    const auto is_its_log = [&](const Source& other) {
+      const std::vector<std::string>& parts = other.log.later_parts;
+      return !parts.empty() && file::LogNameOf(parts.front()) != file::LogNameOf(facts_[&other - sources_.data()].path) &&
+             file::AreNamedAlike(parts.front(), facts.path);
+    };
     // A run without any event is refused, and a header says that its writer has begun.
-    if (facts_.size() > 1 && facts.is_read_to_end && facts.counts.records == 0 && !facts.has_header) {
+    if (facts_.size() > 1 && facts.is_read_to_end && facts.counts.records == 0 && !facts.has_header &&
+        std::ranges::none_of(sources_, is_its_log)) {
       all.push_back({DoubtKind::kEmptyLog,
                      {.file = facts.path},
                      "this log has no line, so what its writer did was not checked"});

@@ -647,9 +647,11 @@ trace::Error ExplainMissingStamps(const std::string& path, trace::file::ReaderOp
   options.own_fields = nullptr;
   options.stamp_order = nullptr;
   const trace::Result<trace::file::Logs> logs = trace::file::ListLogs(path, options);
-  for (std::size_t i = 0; logs.ok() && i < logs->all.size(); ++i) {
-    auto reader = trace::file::TraceReader::Open(logs->all[i].path, logs->all[i].options);
-    for (trace::file::LocatedEvent line; reader.ok() && line.line < kPreviewedLines;) {
+  if (!logs.ok()) return logs.error();
+  for (const trace::file::Log& log : logs->all) {
+    auto reader = trace::file::TraceReader::Open(log.path, log.options);
+    if (!reader.ok()) return reader.TakeError();
+    for (trace::file::LocatedEvent line; line.line < kPreviewedLines;) {
       trace::Result<bool> more = reader->Next(line);
       if (!more.ok()) return more.TakeError();
       if (!*more) break;

@@ -124,9 +124,9 @@ MappedEntities::MappedEntities(MappedStates& states, EventConversion& conversion
     diagnostics.Add(
         tla::DiagnosticKind::kLevel, OptionalDefinition(module, "EntityStart")->name_span,
         {.found = "EntityStart applies to every line, so a key could skip the beginning of its life at any time",
-         .expected = "a bound on LineNumber or LineTime, within which each entity that began before the log shows up",
-         .hint = std::string(module.spec->FindDefinition("AllEntities") ? "" : "add Kelpie to EXTENDS, and ") +
-                 "add a last line to EntityStart, such as: /\\ LineNumber <= 1000"});
+         .expected = "it must bound LineNumber or LineTime, within which the entities from before the log show up",
+         .hint =
+             "with Kelpie and Naturals in EXTENDS, add a last line to EntityStart such as: /\\ LineNumber <= 1000"});
   }
 }
 

@@ -29,11 +29,11 @@ bool CannotHold(const ValueType& type, const eval::Value& value) {
   if (value.kind() == eval::ValueKind::kString && type.Has(ValueType::kInteger) &&
       !type.Has(ValueType::kNumberText | ValueType::kAnyText) && IsFormattedNumber(value.symbol().text()))
     return true;
+  if (value.is_bool()) return !type.Has(ValueType::kBoolean);
   // An id that a set of model values lacks is explained better by that set.
   if (type.Has(kAnyModelName)) return false;
   if (value.kind() == eval::ValueKind::kString) return !type.Has(kAnyString);
-  if (value.is_integer()) return !type.Has(ValueType::kInteger);
-  return value.is_bool() && !type.Has(ValueType::kBoolean);
+  return value.is_integer() && !type.Has(ValueType::kInteger);
 }
 
 BadInput MisfitError(const std::string& place, const ValueType& type, const eval::Value& value, bool is_mapped) {

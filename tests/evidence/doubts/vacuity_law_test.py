@@ -149,7 +149,7 @@ class Refuted(EvidenceTest):
                                                       for op, second in steps)})
         for premise, is_tested in premises.items():
             with self.subTest(premise=premise, more=more, sizes=sizes):
-                self.write(mapping(more + SLOT_RULES, "[time |-> event.ts, clock_error |-> 1]", "Slots"),
+                self.write(mapping(more + SLOT_RULES, "[time |-> event.ts, clock_error |-> 1]", "Slots, Kelpie"),
                            {"Slots.tla": SLOTS.replace("SIZES", sizes).replace("PREMISE", f"({premise})"),
                             "Slots.cfg": "INIT Init NEXT Next INVARIANT Inv"})
                 vacuity = self.check_json(exit_code, "run", "--map", "M.tla")["vacuity"]

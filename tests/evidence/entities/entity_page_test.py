@@ -124,6 +124,8 @@ class PageTest(EntityTest):
 
     def test_a_checkpoint_of_an_earlier_release_keeps_its_failures_in_the_chart(self):
         shutil.copytree(RELEASED, self.folder, dirs_exist_ok=True)
+        bounded = self.read("OrderLog.tla").replace("NoLoss\n", "NoLoss\n  /\\ LineNumber <= 1000\n")
+        self.write({"OrderLog.tla": bounded})
         entities = self.check_json(1, "orders.jsonl", "--spec", "Order.tla", "--map", "OrderLog.tla",
                                    "--resume", "orders.checkpoint", *PAGE)["entities"]
         self.assertEqual(sum(int(bar.split()[0]) for bar in self.bars()), len(entities["failures"]))

@@ -74,6 +74,8 @@ class RunFilesTest(EvidenceTest):
         for size in range(3, len(packed), 17):
             self.use({"run/a.log.1.gz": packed[:size], "run/a.log": holds("bob", 50, 51)})
             self.assertIn("a.log.1.gz", self.check(3, *RUN))
+        self.use({"run/a.log.1.gz": b""})
+        self.assertIn("has no bytes", self.check(2, *RUN))
 
 
 METER = {
@@ -91,7 +93,8 @@ Next == \\E n \\in 1..999 : Use(n)
 
 class UnfinishedLineTest(EvidenceTest):
     def last_line(self, exit_code, log, more="", *options, name="a.log"):
-        self.write(METER, mapping(more + "Mapping == Use(event.n) /\\ left' = event.left", extends="Meter"), {name: log})
+        self.write(METER, mapping(more + "Mapping == Use(event.n) /\\ left' = event.left", extends="Meter"),
+                   {name: log})
         text = self.check(exit_code, name, "--map", "M.tla", *options)
         self.assertEqual("[unfinished-line]" in text, exit_code == 2 or bool(options), text)
 

@@ -41,10 +41,11 @@ class WrongKindTest(EvidenceTest):
                     text = self.mapped(exit_code, f"{DRAIN} /\\ {rule}", f"op=drain n=750 left={left}")
                     if exit_code == 3:
                         self.assertIn("a.log:2", text)
-                        self.assertIn("log a plain integer", text)
+                        self.assertIn("an integer", text)
 
     def test_an_argument_in_each_mode(self):
-        for more, options in ("", []), ("", ["--keep-going"]), ("", ["--depth-first"]), ("Entities == {event.id}\n", []):
+        keys = "Entities == {event.id}\n"
+        for more, options in ("", []), ("", ["--keep-going"]), ("", ["--depth-first"]), (keys, []):
             with self.subTest(more=more, options=options):
                 self.assertIn('the string "1,000"', self.mapped(3, DRAIN, 'op=drain n="1,000"', more, *options))
                 self.mapped(1, DRAIN, "op=drain n=3000", more, *options)

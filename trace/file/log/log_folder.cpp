@@ -96,6 +96,7 @@ class LogLister {
       if (!checked.ok()) return checked.TakeError();
       if (options_.is_foreign && parts.size() > 1) CompareWithTimes(parts);
       WarnOfMissingParts(parts);
+      WarnOfEmptyArchives(parts);
       Log& log = logs_.all.emplace_back(Log{PathOf(parts.front()), options_});
       for (std::size_t i = 1; i < parts.size(); ++i) log.options.log.later_parts.push_back(PathOf(parts[i]));
       log.options.log.has_dated_parts = IsDated(parts.front());
@@ -346,6 +347,15 @@ class LogLister {
     return {};
   }
 
+  // The reader refuses an archive that is cut off after its first bytes.
+  void WarnOfEmptyArchives(const std::vector<LogPart>& parts) {
+    for (const LogPart& part : parts) {
+      if (!HasCompressedName(part.file) || !IsEmptyFile(PathOf(part))) continue;
+      logs_.warnings.push_back(
+          {DoubtKind::kMissingPart, {.file = PathOf(part)}, "the archive has no bytes, so its lines are lost"});
+    }
+  }
+
   void WarnOfMissingParts(const std::vector<LogPart>& parts) {
     const bool is_rising = parts.size() > 1 && parts[0].number < parts[1].number;
     for (std::size_t i = 1; i < parts.size(); ++i) {
@@ -369,6 +379,18 @@ class LogLister {
   FileTimes step_times_;
   Logs logs_;
 };
+
+// A pattern for the name of a log also covers its rotated parts.
+ReadWarnings UndeclaredEntries(const std::vector<std::string>& paths, std::set<std::string> read,
+                               const std::vector<std::string>& ignored) {
+  for (const std::string& folder : paths) {
+    for (const auto& [name, parts] : ignored.empty() ? PartsByLog() : LogPartsIn(folder)) {
+      if (!MatchesFileName(ignored, name)) continue;
+      for (const LogPart& part : parts) read.insert((LogPath(folder) / part.file).string());
+    }
+  }
+  return UnreadEntries(paths, read, ignored);
+}
 
 // The options on which a listing depends, of those that differ between the users of a cache.
 std::string ListingKey(const std::string& folder, const ReaderOptions& options) {
@@ -446,11 +468,11 @@ std::optional<ReadWarning> SuspectPartsBySteps(const std::string& folder, const 
 ReadWarnings UnreadEntriesOnce(const std::vector<std::string>& paths, const std::set<std::string>& read,
                                const ReaderOptions& options) {
   const std::vector<std::string> ignored = options.ignored_files.value_or(std::vector<std::string>());
-  if (!options.cache || options.wait || paths.size() != 1) return UnreadEntries(paths, read, ignored);
+  if (!options.cache || options.wait || paths.size() != 1) return UndeclaredEntries(paths, read, ignored);
   std::string key = "unread " + Joined(ignored, "/") + "//" + paths.front();
   for (const std::string& file : read) key.append(1, '\0').append(file);
   std::shared_ptr<const Logs> known = options.cache->FindListing(key);
-  if (!known) known = std::make_shared<const Logs>(Logs{.warnings = UnreadEntries(paths, read, ignored)});
+  if (!known) known = std::make_shared<const Logs>(Logs{.warnings = UndeclaredEntries(paths, read, ignored)});
   options.cache->KeepListing(key, known);
   return known->warnings;
 }

@@ -135,6 +135,10 @@ std::vector<std::string> FindPartsAfterMissingDays(const Log& log) {
   return parts;
 }
 
+bool AreNamedAlike(const std::string& path, const std::string& other) {
+  return FamilyNameOf(LogNameOf(path)).family == FamilyNameOf(LogNameOf(other)).family;
+}
+
 bool MayBeLog(const std::string& path) {
   const std::string name = std::filesystem::path(path).filename().string();
   const auto is_end = [&](std::string_view end) { return name.ends_with(end); };

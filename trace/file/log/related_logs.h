@@ -28,6 +28,8 @@ inline constexpr AuditCap kComparedLogsCap{500, "logs in one folder",
 [[nodiscard]] std::vector<std::string> FindOlderParts(const std::string& path);
 // The later parts of a log whose names have a date that is more than a day after that of the part before.
 [[nodiscard]] std::vector<std::string> FindPartsAfterMissingDays(const Log& log);
+// Whether the names of two files differ only in a number, a date or a word such as `old`.
+[[nodiscard]] bool AreNamedAlike(const std::string& path, const std::string& other);
 // Whether the file may be read as a log although it is not named like one.
 [[nodiscard]] bool MayBeLog(const std::string& path);
 // The name that all parts of its log share, such as app.log for logs/app.log.2.gz.
