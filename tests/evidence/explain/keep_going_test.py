@@ -393,10 +393,9 @@ class KeepGoingTest(EvidenceTest):
             self.check(2, *CHECK, "--accept", "known", "--strict")
 
     def test_later_errors_are_never_accepted(self):
-        for later in (line("send", id=2), line("steal")):
-            self.use([send(1, 30), later, send(3, 30)], RULES + 'OtherLines == "error"')
-            self.write({"known": "\n".join(cause["title"] for cause in self.assert_findings([1, 2, 3])["causes"])})
-            self.assertIn("log:2", self.check(3, *CHECK, "--accept", "known").split("\n\n")[0])
+        self.use([send(1, 30), line("send", id=2), send(3, 30)])
+        self.write({"known": "\n".join(cause["title"] for cause in self.assert_findings([1, 2, 3])["causes"])})
+        self.assertIn("log:2", self.check(3, *CHECK, "--accept", "known").split("\n\n")[0])
 
     def test_an_accepted_pass_has_the_audits_of_a_pass(self):
         self.use([send(1, 30), send(2)])
@@ -418,13 +417,6 @@ class KeepGoingTest(EvidenceTest):
                 results = json.loads((self.folder / "out.sarif").read_text())["runs"][0]["results"]
                 errors = [one["message"]["text"] for one in results if one["level"] == "error"]
                 self.assertEqual(["n < 10" in text for text in errors], [True] * exit_code)
-
-    def test_a_plain_check_lists_all_unknown_kinds_of_line(self):
-        log = [send(1), line("steal"), line("ping"), line("burn")] + [line("steal")] * 3000 + [line("lose"), send(1)]
-        self.use(log, RULES + 'OtherLines == "error"')
-        rows = re.findall(r'(\d+) +log:(\d+) .* the lines with op = "(\w+)"', self.check(3, *CHECK))
-        self.assertEqual(rows, [("3001", "2", "steal"), ("1", "4", "burn"), ("1", "3005", "lose")])
-        self.assertEqual(len(self.check_json(3, *GOING)["divergences"]["causes"]), 4)
 
 
 if __name__ == "__main__":

@@ -1,11 +1,12 @@
-"""OtherLines == "error", the counts of ignored lines, and what `init` writes for them."""
+"""Which lines need a declaration, OtherLines, the counts of ignored lines, and what `init` writes for them."""
 
 import json
+import re
 import unittest
 
 from evidence_fixture import LOCK, LOCK_RULES, EvidenceTest, json_lines, mapping
 
-CLOSED = LOCK_RULES + 'OtherLines == "error"\n'
+OPEN = LOCK_RULES + 'OtherLines == "ignored"\n'
 GOOD = [{"op": "acquire", "who": "ann"}, {"op": "release", "who": "ann"}]
 OPERATIONS = "[node |-> event.who, kind |-> event.phase]"
 CHECK = ("log", "--map", "M.tla")
@@ -16,14 +17,14 @@ def operation(op, who, returns=True):
 
 
 class OtherLinesTest(EvidenceTest):
-    def use(self, log, rules=CLOSED, **options):
+    def use(self, log, rules=LOCK_RULES, **options):
         self.write(LOCK, mapping(rules, **options), {"log": log if isinstance(log, str) else json_lines(log)})
 
     def assert_other_line(self, line, text, *more):
         result = self.check_json(3, *CHECK, *more)
         self.assertEqual(result["verdict"], "bad_input")
-        for part in (f"log:{line}: error[other-line]", text, "IgnoredLines"):
-            self.assertIn(part, result["text"])
+        self.assertIn(f"log:{line}: error[other-line]", result["text"])
+        self.assertRegex(self.check(3, *CHECK, *more), f"(?s)  log:{line}  .*{re.escape(text)}")
 
     def test_any_other_line_is_bad_input_wherever_it_stands(self):
         for line, text in (('{"op": "steal"}', "steal"), ("panic: oh no", "panic: oh no"), ("{}", "{}"),
@@ -35,27 +36,39 @@ class OtherLinesTest(EvidenceTest):
 
     def test_the_declaration_has_two_values(self):
         log = GOOD + [{"op": "ping"}]
-        self.use(log, LOCK_RULES + 'OtherLines == "ignored"')
+        self.use(log, OPEN)
         self.check(0, *CHECK, "--strict")
+        self.use(log, LOCK_RULES + 'OtherLines == "error"')
+        self.assert_other_line(3, "ping")
         for value in ('== "errors"', "== TRUE", '== event.op = "x"', '(a) == "error"'):
             self.use(log, LOCK_RULES + "OtherLines " + value)
             self.assertIn("OtherLines is neither", self.check(3, *CHECK))
 
+    def test_a_mapping_that_ignores_other_lines_doubts_those_near_a_step(self):
+        inner = OPEN.replace("Acquire(event.who)", 'IF event.who = "cy" THEN FALSE ELSE Acquire(event.who)')
+        compared = OPEN.replace("Acquire(event.who)", "Acquire(event.who) /\\ event.a = event.b")
+        for rules, line, code in ((OPEN, "op=Acquire who=cy", "similar"), (inner, "op=acquire who=cy", "excluded"),
+                                  (compared, "op=acquire who=cy a=1 b=2", "similar")):
+            self.use(f"op=acquire who=ann a=1 b=1\n{line}\n", rules)
+            self.assertIn(f"[{code}-line]", self.check(2, *CHECK))
+
     def test_declarations_count_in_an_extended_module_and_where_a_rule_applies_them(self):
-        self.write({"Base.tla": '---- MODULE Base ----\nEXTENDS Lock\nOtherLines == "error"\n===='})
+        self.write({"Base.tla": '---- MODULE Base ----\nEXTENDS Lock\nOtherLines == "ignored"\n===='})
+        self.use(GOOD + [{"op": "pong"}], extends="Base")
+        self.check(0, *CHECK)
         rules = 'IgnoredLines == event.op = "ping"\n' + LOCK_RULES.replace("Acquire", "~IgnoredLines /\\ Acquire")
-        self.use(GOOD + [{"op": "ping"}, {"op": "pong"}], rules, extends="Base")
+        self.use(GOOD + [{"op": "ping"}, {"op": "pong"}], rules)
         self.assert_other_line(4, "pong")
 
     def test_described_lines_are_ignored(self):
         self.use(json_lines(GOOD + [{"op": "ping"}]) + "  at Main\n",
-                 CLOSED + 'IgnoredLines == event.op = "ping" \\/ Matches(event.text, "^ +at ")', extends="Lock, Kelpie")
+                 LOCK_RULES + 'IgnoredLines == event.op = "ping" \\/ Matches(event.text, "^ +at ")', extends="Lock, Kelpie")
         result = self.check_json(0, *CHECK, "--strict")
         self.assertEqual((result["events"], result["ignored"]), (2, 2))
 
     def test_a_line_that_an_inner_condition_excludes(self):
         self.use(GOOD + [{"op": "acquire", "who": "cy"}],
-                 CLOSED.replace("Acquire(event.who)", 'IF event.who = "cy" THEN FALSE ELSE Acquire(event.who)'))
+                 LOCK_RULES.replace("Acquire(event.who)", 'IF event.who = "cy" THEN FALSE ELSE Acquire(event.who)'))
         self.assert_other_line(3, "cy")
 
     def test_a_line_that_its_kind_withholds(self):
@@ -111,13 +124,14 @@ class OtherLinesTest(EvidenceTest):
 
     def test_an_ignored_operation_is_not_checked(self):
         for returns in (True, False):
-            self.use(operation("acquire", "ann") + operation("peek", "bob", returns), LOCK_RULES, log_fields=OPERATIONS)
+            self.use(operation("acquire", "ann") + operation("peek", "bob", returns),
+                     LOCK_RULES + 'IgnoredLines == event.op = "peek"', log_fields=OPERATIONS)
             result = self.check_json(0, *CHECK)
             self.assertEqual((result["events"], result["ignored"]), (2, 1 + returns))
 
     def test_a_violation_names_the_similar_line(self):
-        self.use("op,who\nAcquire,ann\nrelease,ann\n", LOCK_RULES)
-        self.assertRegex(self.check(1, *CHECK), r'log:2: .*"Acquire".*\[similar-line\]')
+        self.use("op,who\nAcquire,ann\nrelease,ann\n", OPEN)
+        self.assertRegex(self.check(2, *CHECK), r'log:2: .*"acquire".*\[similar-line\]')
 
 
 class InitTest(EvidenceTest):
@@ -161,6 +175,7 @@ class InitTest(EvidenceTest):
         log = json_lines([{"msg": f"{op} by ann 1"} for op in ("acquire", "release")] +
                          [{"msg": f"x{word} y"} for word in words])
         self.assertIn("more than 500 kinds", json.loads(self.init(log, "--json"))["notes"][-1])
+        self.assertIn('OtherLines == "ignored"', (self.folder / "LockMap.tla").read_text())
 
 
 if __name__ == "__main__":

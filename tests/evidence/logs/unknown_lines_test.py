@@ -113,6 +113,15 @@ class Refusal(PastingTest):
         self.assertRegex(out, r'(?s)Probable steps.*op=Acquire.*M.tla:6.*false there: event.op = "acquire"\n'
                               r".*op=release.*M.tla:7.*false there: event.from = event.to\n.*resemble no step.*op=ping")
 
+    def test_a_line_with_the_values_of_a_step_is_not_covered(self):
+        by_pair = BY_WORDS.replace('Captures(event.text, "by (\\\\w+)")[1]', "event.who")
+        for rules, by in ((by_pair, "who="), (BY_WORDS, "by ")):
+            self.use(rules, "Lock, Kelpie")
+            self.write({"log": f"10:00:01 INFO lock acquired {by}ann\n10:00:02 INFO handed over at night {by}bob\n"
+                               "10:00:03 INFO disk is 7% full\n"})
+            self.paste(self.check(3, "log", *CHECK))
+            self.assertRegex(self.check(3, "log", *CHECK), r"1 such line\n(.*\n)+.*handed over.*\n.*values that a rule")
+
     def test_only_the_terminal_gets_samples(self):
         self.write({"log": GOOD + "op=hunter2\nop=acquire who=ann\nop=acquire who=bob\n"})
         for rules in (BY_OP, BY_OP + ONE_KEY):
