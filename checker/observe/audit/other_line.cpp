@@ -12,7 +12,7 @@ eval::EvalError OtherLine::AsError(const tla::Span& declaration) const {
 BadInput OtherLineError() {
   return {.code = "other-line",
           .message = std::string(kOtherLineMessage),
-          .hint = "`kelpie check` prints the kinds of such lines on the terminal, with an IgnoredLines to paste"};
+          .hint = "give such lines a rule, or paste the IgnoredLines that `kelpie check` prints on the terminal"};
 }
 
 }  // namespace kelpie::observe

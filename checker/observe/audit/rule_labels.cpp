@@ -92,6 +92,19 @@ void AddLabelKeys(const std::string& pattern, std::set<std::string>& keys) {
   }
 }
 
+bool IsSpanInside(const tla::Span& part, const tla::Span& whole) {
+  return part.is_known() && part.file == whole.file && tla::Cover(part, whole) == whole;
+}
+
+// The first part of the expression that is written in the rule. Unknown if there is none.
+tla::Span FindPartInRule(const Program& module, ExprId id, const tla::Span& rule) {
+  const resolve::Expr& e = module.expr(id);
+  if (IsSpanInside(e.span, rule)) return e.span;
+  tla::Span found;
+  resolve::ForEachPart(e, [&](ExprId part) { found = found.is_known() ? found : FindPartInRule(module, part, rule); });
+  return found;
+}
+
 bool HasAnyWords(const std::string& text, const std::vector<Words>& alternatives) {
   const Words words = WordsOf(text);
   const std::string plain = PlainName(text);
@@ -271,7 +284,11 @@ std::vector<std::string> RuleLabels::SelectingFields(const eval::State& frame, c
 Resemblance RuleLabels::MissOf(const Branch& branch, const eval::State& frame, std::string reason) {
   Resemblance miss{std::move(reason), formula_.rules[branch.rule].span};
   const auto first = std::ranges::find_if(branch.conditions, [&](Index one) { return !IsTrue(one, frame); });
-  if (first != branch.conditions.end()) miss.condition = states_.module().expr(formula_.nodes[*first].expr).span;
+  if (first == branch.conditions.end()) return miss;
+  // The body of an operator such as Says(pattern) is the same for all rules, and its argument is not.
+  const ExprId condition = formula_.nodes[*first].expr;
+  const tla::Span own = FindPartInRule(states_.module(), condition, miss.rule);
+  miss.condition = own.is_known() ? own : states_.module().expr(condition).span;
   return miss;
 }
 

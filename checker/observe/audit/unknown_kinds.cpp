@@ -5,6 +5,7 @@
 #include <tuple>
 #include <utility>
 
+#include "checker/observe/audit/field_reads.h"
 #include "trace/value/text.h"
 
 namespace kelpie::observe {
@@ -48,8 +49,17 @@ std::vector<KindEntry> JoinEntries(std::vector<KindEntry> entries) {
   return joined;
 }
 
-// The test with one word as a value, for each word that has enough others around it.
-std::vector<LineTest> WiderTests(const LineTest& test) {
+// How many kinds must differ only in the word after `before` to show that it is a name. It may also be what happened.
+std::size_t CountOfNamesMin(const std::string& before) {
+  constexpr std::size_t kAfterIntroduction = 5;
+  constexpr std::size_t kElsewhere = 25;
+  constexpr std::string_view kIntroductions = " for by from to of as at in on named user host client table key file ";
+  const bool is_introduced = kIntroductions.find(" " + PlainName(before) + " ") != std::string_view::npos;
+  return is_introduced ? kAfterIntroduction : kElsewhere;
+}
+
+// The test with one word as a value, for each word that has enough others around it; each with its CountOfNamesMin.
+std::vector<std::pair<LineTest, std::size_t>> WiderTests(const LineTest& test) {
   constexpr std::ptrdiff_t kWordsMin = 3;
   const std::string& pattern = test.pattern;
   std::vector<std::pair<std::size_t, std::size_t>> words;  // the begin and the size of each
@@ -61,24 +71,29 @@ std::vector<LineTest> WiderTests(const LineTest& test) {
       words.emplace_back(begin, word.size());
     begin = std::max(begin, end) + 1;
   }
-  std::vector<LineTest> wider;
-  for (std::size_t i = 0; std::ssize(words) >= kWordsMin && i < words.size(); ++i)
-    wider.push_back({test.field, std::string(pattern).replace(words[i].first, words[i].second, R"(\S+)")});
+  std::vector<std::pair<LineTest, std::size_t>> wider;
+  std::string before;
+  for (std::size_t i = 0; std::ssize(words) >= kWordsMin && i < words.size(); ++i) {
+    const auto [begin, size] = words[i];
+    const bool follows_word = i > 0 && words[i - 1].first + words[i - 1].second + 1 == begin;
+    wider.emplace_back(LineTest{test.field, std::string(pattern).replace(begin, size, R"(\S+)")},
+                       CountOfNamesMin(follows_word ? before : ""));
+    before = pattern.substr(begin, size);
+  }
   return wider;
 }
 
 // A name without digits looks like a word, until many kinds differ in nothing else. Returns whether it changed one.
 bool WidenNames(std::vector<KindEntry>& entries, const std::vector<const LineKind*>& kept) {
-  constexpr std::size_t kNamesMin = 5;
-  std::map<LineTest, std::set<LineTest>> narrower;
+  std::map<std::pair<LineTest, std::size_t>, std::set<LineTest>> narrower;
   for (const KindEntry& entry : entries) {
     if (entry.tests.size() != 1) continue;
-    for (LineTest& wider : WiderTests(entry.tests.front())) narrower[std::move(wider)].insert(entry.tests.front());
+    for (auto& wider : WiderTests(entry.tests.front())) narrower[std::move(wider)].insert(entry.tests.front());
   }
   std::map<LineTest, LineTest> replaced;
   for (const auto& [wider, tests] : narrower) {
-    if (tests.size() < kNamesMin || FindCovered({wider}, kept) != nullptr) continue;
-    for (const LineTest& test : tests) replaced.emplace(test, wider);
+    if (tests.size() < wider.second || FindCovered({wider.first}, kept) != nullptr) continue;
+    for (const LineTest& test : tests) replaced.emplace(test, wider.first);
   }
   for (KindEntry& entry : entries) {
     const auto wider = entry.tests.size() == 1 ? replaced.find(entry.tests.front()) : replaced.end();

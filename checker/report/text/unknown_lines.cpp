@@ -31,6 +31,16 @@ std::string LinesOfKinds(const KindEntries& entries) {
   return Counted(count, "line") + " of " + Counted(entries.size(), "kind");
 }
 
+// Of the only argument of an operator: the whole application.
+std::string FalseConditionText(const tla::SourceMap& sources, const tla::Span& span) {
+  const std::string_view text = sources.TextOf(span);
+  const std::string_view line = sources.Line(span.file, span.line);
+  const std::size_t at = line.find("(" + std::string(text) + ")");
+  std::size_t begin = at;
+  while (at != std::string_view::npos && begin > 0 && trace::IsNameCharacter(line[begin - 1])) --begin;
+  return OneLine(begin == at ? text : line.substr(begin, at - begin + text.size() + 2));
+}
+
 void WriteKindEntries(const KindEntries& entries, const RunsOfMapping& runs, std::string& out) {
   constexpr std::size_t kSampleBytesMax = 200;
   constexpr std::size_t kCountWidth = 7;
@@ -50,7 +60,7 @@ void WriteKindEntries(const KindEntries& entries, const RunsOfMapping& runs, std
     if (!near.rule.is_known()) continue;
     out += indent + "the nearest rule is at " + PlaceText(sources, near.rule);
     if (near.condition.is_known())
-      out += "; false there: " + Shorten(OneLine(sources.TextOf(near.condition)), kSampleBytesMax);
+      out += "; false there: " + Shorten(FalseConditionText(sources, near.condition), kSampleBytesMax);
     out += "\n";
   }
 }
@@ -113,8 +123,10 @@ std::string IgnoredLinesText(const observe::KindList& list, const UnknownLines& 
   if (text == "IgnoredLines ==\n") text += "  \\/ FALSE\n";
   std::vector<std::string> undecided;
   for (const observe::KindList::Entry& entry : list.probable) {
-    const std::string line = entry.tests.empty() ? "" : indent + "\\* " + disjunct(entry.tests) + "\n";
-    if (!line.empty() && std::ranges::count(undecided, line) == 0) undecided.push_back(line);
+    if (entry.first->tests.empty()) continue;
+    const char* const end = entry.tests.empty() ? "   \\* it would also hide any faulty step of this kind\n" : "\n";
+    const std::string line = indent + "\\* " + disjunct(entry.first->tests) + end;
+    if (std::ranges::count(undecided, line) == 0) undecided.push_back(line);
   }
   if (list.conditions.empty() && undecided.empty()) return "";
   if (!undecided.empty())

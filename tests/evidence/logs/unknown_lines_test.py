@@ -96,6 +96,8 @@ class Refusal(PastingTest):
         self.use(BY_OP)
         self.write({"log": GOOD + "".join(f"user {name} has signed in\n" for name in "al bo cy di ed flo".split())})
         self.assertIn("6 lines of 1 kind", self.check(3, "log", *CHECK))
+        self.write({"log": GOOD + "".join(f"the job {verb} today\n" for verb in "ran slept woke ate hid left".split())})
+        self.assertIn("6 lines of 6 kinds", self.check(3, "log", *CHECK))
 
     def test_many_kinds(self):
         words = ["".join("bcdfghjklm"[int(digit)] for digit in str(i)) for i in range(100, 700)]
@@ -112,6 +114,12 @@ class Refusal(PastingTest):
         out = self.check(3, "log", *CHECK)
         self.assertRegex(out, r'(?s)Probable steps.*op=Acquire.*M.tla:6.*false there: event.op = "acquire"\n'
                               r".*op=release.*M.tla:7.*false there: event.from = event.to\n.*resemble no step.*op=ping")
+
+    def test_the_false_condition_is_shown_as_the_rule_has_it(self):
+        self.use("Says(words) == Matches(event.text, words)\n" + BY_WORDS.replace("Matches(event.text, ", "Says("),
+                 "Lock, Kelpie")
+        self.write({"log": "lock acquired by ann\nLock Released by ann\n"})
+        self.assertIn('false there: Says("lock released")', self.check(3, "log", *CHECK))
 
     def test_a_line_with_the_values_of_a_step_is_not_covered(self):
         by_pair = BY_WORDS.replace('Captures(event.text, "by (\\\\w+)")[1]', "event.who")
