@@ -65,7 +65,11 @@ class Proposer {
     if (Has("order") || Has("seq") || survey_.options().order != LineOrder::kDefault)
       TakeDoubt(result, DoubtKind::kGuessedNodes);
     if (std::ranges::any_of(logs_, &SampledLog::has_other_structure)) return;
-    const ProposedChanges orders = OrdersFor(result.doubts);
+    ProposedChanges orders = OrdersFor(result.doubts);
+    for (ProposedChange& order : orders) {
+      const bool has_clock = std::ranges::count(order.keys, "clock_error", &FieldKeys::value_type::first) > 0;
+      if (!has_clock && HasDoubt(result, DoubtKind::kPartsAsNodes)) order.keys.emplace_back("node", "LineFile");
+    }
     trace::Doubts doubts = result.doubts;
     for (trace::Doubt& doubt : doubts) {
       if (!IsDeclarable(doubt)) continue;
@@ -86,7 +90,10 @@ class Proposer {
     return known == keys_.end() ? "" : known->second;
   }
   [[nodiscard]] bool Has(const std::string& key) const { return !Get(key).empty(); }
-  [[nodiscard]] bool ExtendsKelpie() const { return module().FindVariable("Kelpie!LineNumber").has_value(); }
+  [[nodiscard]] bool Extends(const std::string& name) const {
+    const auto imports = module().imports.find(module().name);
+    return imports != module().imports.end() && imports->second.contains(name);
+  }
 
   void ReadLogFields() {
     const std::optional<resolve::DefinitionId> definition = module().FindDefinition("LogFields");
@@ -174,7 +181,7 @@ class Proposer {
       case DoubtKind::kBehindClock: return {ByStamps("")};
       case DoubtKind::kTimeGoesBack: {
         // Only a counter confirms the order of lines that are far from the place of their stamps.
-        const bool counts = !Has("seq") && (Has("order") || ExtendsKelpie());
+        const bool counts = !Has("seq") && (Has("order") || Extends("Kelpie"));
         return {ByStamps(""), counts ? ProposedChange{{{"seq", "LineNumber"}}, as_written.condition} : as_written};
       }
       case DoubtKind::kFileOrder: return {as_written, concurrent};
@@ -285,9 +292,9 @@ class Proposer {
     }
     std::vector<std::string> modules;
     const auto uses = [&](const char* word) { return added.find(word) != std::string::npos; };
-    if (!ExtendsKelpie() && (uses("LineFile") || uses("LineNumber") || uses("Captures(")))
+    if (!Extends("Kelpie") && (uses("LineFile") || uses("LineNumber") || uses("Captures(")))
       modules.emplace_back("Kelpie");
-    if (uses(" \\o ")) modules.emplace_back("Sequences");
+    if (!Extends("Sequences") && uses(" \\o ")) modules.emplace_back("Sequences");
     const std::string what = changes.size() > 1 ? "one of these" : "this";
     return (modules.empty() ? "" : "let the mapping extend " + trace::Joined(modules) + ", and ") +
            (!is_one_record_           ? "put " + what + " into each record of LogFields:"

@@ -124,6 +124,10 @@ class Settlement {
       if (is_by_entity && attempt.input->is_complete_file()) ReadEntitiesAgain(attempt);
       DoubtUnknownZone(survey_, attempt);
       if (options_.at == 0) DoubtOverlappingRules(nullptr, attempt);
+      if (auto respelled = has_checkpoint ? WithPlainSpellings(survey_, attempt) : std::nullopt) {
+        respelled->doubt.message += " the log was not checked, because it has a checkpoint";
+        for (report::CheckCase& c : attempt.cases) c.result.AddDoubt(respelled->doubt);
+      }
       return attempt;
     }
     DoubtCappedGuesses(survey_, attempt);
