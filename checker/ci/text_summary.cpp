@@ -1,3 +1,5 @@
+#include <algorithm>
+
 #include "checker/ci/formats.h"
 #include "checker/report/junit.h"
 #include "checker/report/phrases.h"
@@ -19,6 +21,15 @@ std::string CoverageLines(const Coverage& coverage) {
   return out;
 }
 
+// The oldest saved results have warnings without a code, which one line could not name.
+bool FitsOneLine(const Check& check) {
+  const auto is_of_input = [](const Finding& one) {
+    return one.locations.front().kind != Location::Kind::kSpecification;
+  };
+  return !check.name.empty() && !check.is_comparison &&
+         (!check.doubts.empty() || std::ranges::none_of(check.findings, is_of_input));
+}
+
 std::string CauseLines(const FindingGroup& group) {
   const Check& check = *group.checks.front();
   const std::size_t other_count = group.checks.size() - 1;
@@ -36,7 +47,7 @@ std::string TextSummary(const Model& model) {
   for (const Check& check : model.checks) {
     if (!check.is_pass()) {
       failures += "\n" + check.text;
-    } else if (check.name.empty() || check.is_comparison) {
+    } else if (!FitsOneLine(check)) {
       out += check.text;
     } else {
       out += report::PassLine(check) + "\n";

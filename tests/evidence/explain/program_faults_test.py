@@ -162,7 +162,7 @@ class TextsTest(EvidenceTest):
                                    (r"Turn /\ open' = c[1]", "True", "false")):
             rule = f'Mapping == LET c == Captures(event.text, "now (\\\\w+)") IN c # <<>> /\\ {formula}'
             self.write(SHOP, mapping(rule, extends="Shop, Kelpie"))
-            for word, exit_code in ((good, 0), (bad, 1)):
+            for word, exit_code in ((good, 0), (bad, 3 if bad == "x" else 1)):  # no integer is bad input
                 with self.subTest(formula=formula, word=word):
                     self.write({"app.log": f"it is now {word}\n"})
                     self.check(exit_code, "app.log", "--map", "M.tla")
