@@ -307,7 +307,7 @@ class ShardTest(EntityTest):
         rules = RULES + '  \\/ event.op = "any" /\\ \\E n \\in 0..20 : Open(n)\n'
         self.write(mapping(ENTITIES + rules, extends="Job"),
                    {"a.log": json_lines([*GOOD, line("c", "any"), line("c", "open", 1)])})
-        beside = r"(?s)entity c\n.*warning: event 1 \(a.log:5\): .*\[spec-breaks-property\]\n.*the whole log"
+        beside = r"(?s)entity c\n.*note: event 1 \(a.log:5\): .*\[spec-breaks-property\]\n.*the whole log"
         self.assertRegex(self.check(1, "a.log", *MAP, "--html", "p.html"), beside)
         self.assertIn("[spec-breaks-property]", self.read("p.html"))
         self.run_shards(2, "a.log", *MAP)
