@@ -7,7 +7,6 @@
 #include <utility>
 #include <vector>
 
-#include "checker/os/interrupt.h"
 #include "trace/file/log/related_logs.h"
 #include "trace/file/run.h"
 #include "trace/file/trace_reader.h"
@@ -63,29 +62,35 @@ bool HasStepLine(const std::string& path, TraceInput& input) {
                                             .allows_plain_clocks = true,
                                             .reads_field = of_logs.reads_field});
   const trace::file::IsStep is_step = input.StepTest();
-  for (trace::file::LocatedEvent line; trace::file::TryNext(reader, line) && !os::Interrupt::is_met();) {
+  for (trace::file::LocatedEvent line; trace::file::TryNext(reader, line);) {
     if (is_step(line)) return true;
   }
   return false;
 }
 
-// The readers know only the results that are JSON.
-void DropOwnOutputs(refine::CheckResult& result) {
-  trace::Doubts doubts = result.doubts;
-  const auto is_own = [](const trace::Doubt& doubt) {
+// The readers know only those of Kelpie's outputs that are JSON. Of the older parts of a followed log, missing-part
+// says whether they matter, since a checkpoint or an assumed start may cover them.
+void DropAccountedFiles(bool follows_logs, refine::CheckResult& result) {
+  const auto is_accounted = [&](const trace::Doubt& doubt) {
+    const std::filesystem::path path(doubt.place.file);
     std::error_code ignored;
-    if (!doubt.is(trace::DoubtKind::kUnreadFile) || !std::filesystem::is_regular_file(doubt.place.file, ignored))
-      return false;
-    const trace::io::FileContent content = trace::io::ContentOf(doubt.place.file);
+    if (!doubt.is(trace::DoubtKind::kUnreadFile) || !std::filesystem::is_regular_file(path, ignored)) return false;
+    if (follows_logs) {
+      const std::string log = (path.parent_path() / trace::file::LogNameOf(path.string())).string();
+      if (std::ranges::count(trace::file::FindOlderParts(log), path.string()) > 0) return true;
+    }
+    const trace::io::FileContent content = trace::io::ContentOf(path.string());
     return content == trace::io::FileContent::kReport || content == trace::io::FileContent::kResult;
   };
-  if (std::erase_if(doubts, is_own) > 0) result.SetDoubts(std::move(doubts));
+  trace::Doubts doubts = result.doubts;
+  if (std::erase_if(doubts, is_accounted) > 0) result.SetDoubts(std::move(doubts));
 }
 
 }  // namespace
 
 void OfferIgnoredFiles(LogSurvey& survey, Attempt& attempt) {
-  for (report::CheckCase& c : attempt.cases) DropOwnOutputs(c.result);
+  for (report::CheckCase& c : attempt.cases)
+    DropAccountedFiles(survey.options().follow && !survey.options().maps.empty() && !attempt.has_header, c.result);
   if (!survey.is_folder() || survey.options().maps.empty()) return;
   EntryPaths unread;
   EntryPaths empty;
@@ -110,6 +115,9 @@ void OfferIgnoredFiles(LogSurvey& survey, Attempt& attempt) {
   for (report::CheckCase& c : attempt.cases) {
     trace::Doubts doubts = c.result.doubts;
     for (trace::Doubt& doubt : doubts) {
+      const bool is_about_entry = doubt.is(trace::DoubtKind::kUnreadFile) || doubt.is(trace::DoubtKind::kEmptyLog) ||
+                                  doubt.is(trace::DoubtKind::kUnreadFolder);
+      if (!is_about_entry) continue;
       const bool has_steps = with_steps.contains(doubt.place.file);
       if (has_steps) doubt.message = "the file was not read because of its name, although a rule takes lines of it";
       if (has_steps && !reads_others) {

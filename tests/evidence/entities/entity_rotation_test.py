@@ -11,6 +11,8 @@ from evidence_fixture import BIN
 STATE = ("--checkpoint", "c", "--resume", "c", "--write-failures", "failures")
 CLOCK = "[time |-> event.ts, clock_error |-> 0]"
 
+DECLARED = KEYS + DONE + 'IgnoredLines == event.op = "noise"\n'
+
 
 def fault(second, key):
     """Both logs get a line that fails at once, and a line that lets the time of the folder pass it."""
@@ -40,7 +42,7 @@ class RotationTest(EntityTest):
     def begin(self):
         for path in *self.folder.glob("logs/*"), *self.folder.glob("c"), *self.folder.glob("failures"):
             path.unlink()
-        self.use(KEYS + DONE, {"logs/a.log": stamped((0, "x submit")), "logs/b.log": stamped((1, "y submit"))}, CLOCK)
+        self.use(DECLARED, {"logs/a.log": stamped((0, "x submit")), "logs/b.log": stamped((1, "y submit"))}, CLOCK)
         self.append(fault(1, "first"))
         self.follow_until("first", 1)
 
@@ -99,8 +101,8 @@ class Rotation(RotationTest):
             self.assertRegex(self.check(2, "logs/a.log", *CHECK, *STATE), r"a.log.1: .*\[missing-part\]")
 
     def test_a_followed_folder_keeps_that_doubt_too(self):
-        self.use(KEYS + DONE, {"logs/a.log.1": stamped((0, "x submit")), "logs/a.log": stamped((1, "x run 1")),
-                               "logs/b.log": stamped((2, "y submit"))}, CLOCK)
+        self.use(DECLARED, {"logs/a.log.1": stamped((0, "x submit")), "logs/a.log": stamped((1, "x run 1")),
+                            "logs/b.log": stamped((2, "y submit"))}, CLOCK)
         for second, key in (1, "first"), (100, "last"):
             self.append(fault(second, key))
             self.assertIn("[missing-part]", self.follow_until(key, 2))

@@ -83,13 +83,13 @@ class MergedDoubts(EntityTest):
         self.assert_shards_equal_one_run(2, *check, "--jobs", "1", "--show-ignored")
         self.assertIn('ignored 8 lines with op = "panic"', run_verb(self.folder, "report", "1.json", "2.json").stdout)
 
-    def test_a_listed_node_without_events_is_a_doubt_by_entity_too(self) -> None:
+    def test_a_listed_node_without_events_is_advice_by_entity_too(self) -> None:
         header = {"header": {"format": "kelpie.trace/1", "nodes": ["n1", "n2"]}}
         step = {"node": "n1", "seq": 1, "action": "open", "args": {"job": "a", "n": 1}}
         self.write({"t.jsonl": json_lines([header, step])})
         for entities in ("", "Entities == {event.args.job}\n"):
             self.write(mapping(entities + 'Mapping == event.action = "open" /\\ Open(event.args.n)', None, "Job"))
-            self.assertEqual([one["code"] for one in self.check_json(0, "t.jsonl", *MAP)["doubts"]], ["silent-node"])
+            self.assertEqual([one["code"] for one in self.check_json(0, "t.jsonl", *MAP)["doubts"]], ["quiet-node"])
 
 
 if __name__ == "__main__":
