@@ -25,8 +25,8 @@ class GuessTest(EvidenceTest):
         result = self.check_json(exit_code, trace, *CHECK, *options)
         return [doubt["code"] for doubt in result["doubts"] if doubt["fails_strict"]]
 
-    def use(self, files, log_fields=None):
-        self.write(LOCK, mapping(log_fields=log_fields), files)
+    def use(self, files, log_fields=None, noise=""):
+        self.write(LOCK, mapping(LOCK_RULES + noise, log_fields), files)
 
 
 class Nodes(GuessTest):
@@ -74,7 +74,7 @@ class Nodes(GuessTest):
         self.run_verb(0, "recheck", "w.jsonl")
 
     def test_clock_error_needs_stamps_on_the_checked_lines(self):
-        self.use({**self.IN_TURNS, "logs/cy.log": "starting\n"}, "[clock_error |-> 0]")
+        self.use({**self.IN_TURNS, "logs/cy.log": "starting\n"}, "[clock_error |-> 0]", NOISE)
         self.check(0, "logs", *CHECK)
         self.write({"logs/cy.log": "op=acquire who=cy\n"})
         self.assertIn("no time stamps", self.check(3, "logs", *CHECK))
@@ -160,7 +160,7 @@ class Gaps(GuessTest):
             with self.subTest(older):
                 self.setUp()
                 self.use({"logs/" + older: self.HELD, "logs/" + newer: self.LATER})
-                self.assertIn("a gap at logs/" + older, self.check(2, "logs", *CHECK))
+                self.assertRegex(self.check(2, "logs", *CHECK), rf"logs/{older}: .*\[missing-part\]")
                 self.check(1, "logs", *CHECK, "--accept-doubt", "missing-part")
                 self.write({"logs/" + older: self.TWICE})
                 self.assertIn(f"({older}:2)", self.check(1, "logs", *CHECK))
@@ -174,13 +174,13 @@ class Gaps(GuessTest):
     def test_a_gap_in_the_log_of_another_node_counts(self):
         self.use({"logs/ann.log.2": self.HELD, "logs/ann.log": holds("ann", (40, 50)), "logs/bob.log": self.LATER},
                  "[clock_error |-> 0]")
-        self.assertIn("a gap at logs/ann.log.2", self.check(2, "logs", *CHECK))
+        self.assertRegex(self.check(2, "logs", *CHECK), r"logs/ann.log.2: .*\[missing-part\]")
 
     def test_suppressed_lines_may_explain_only_a_later_line(self):
         for exit_code, begin in (2, self.HELD), (1, self.TWICE):
             log = begin + self.NOTICE + self.LATER
-            self.use({"a.log": log}, "<<>>")
-            self.assertEqual("a gap at a.log:2" in self.check(exit_code, "a.log", *CHECK), exit_code == 2)
+            self.use({"a.log": log}, "<<>>", 'OtherLines == "ignored"')
+            self.assertEqual("resolve lost-lines, or" in self.check(exit_code, "a.log", *CHECK), exit_code == 2)
             self.check(exit_code, "-", *CHECK, input=log)
             self.check(exit_code, "a.log", *CHECK, "--follow")
             self.check(1, "a.log", *CHECK, "--accept-doubt", "lost-lines")
@@ -280,7 +280,8 @@ class Files(GuessTest):
     def test_a_violation_in_a_rotated_log_names_the_part_that_was_taken_for_its_beginning(self):
         lines = holds("ann", (0, 10), (20, 30)).splitlines(True)
         self.use({"logs/app.log.1": "".join(lines[1:3]), "logs/app.log": lines[3]})
-        self.assertRegex(self.check(1, "logs", *CHECK), r"app.log.1: this is the oldest part.*late-start")
+        self.assertRegex(self.check(2, "logs", *CHECK), r"app.log.1.*oldest part.*late-start")
+        self.check(1, "logs", *CHECK, "--accept-doubt", "late-start")
 
     def test_copied_noise_is_no_doubt(self):
         noise = f"{stamp(15)} ERROR timeout\n"
@@ -319,7 +320,7 @@ class Files(GuessTest):
             self.setUp()
             self.write(LOCK, {f"run/{other}": lines % "Acquire", "run/a.jsonl": lines % "Release"})
             for trace in ["run"], ["run/a.jsonl"], ["run", "--follow"], ["run/a.jsonl", "--follow"]:
-                report = self.check(exit_code, *trace, "--spec", "Lock.tla")
+                report = self.check(exit_code, *trace, "--spec", "Lock.tla", "--accept-doubt", "unread-file")
                 self.assertEqual("[missing-part]" in report, exit_code == 2, report)
                 self.assertNotIn("another order", report)
 

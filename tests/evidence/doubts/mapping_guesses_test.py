@@ -70,15 +70,36 @@ class OverlappingRules(MappingGuessTest):
         disjuncts = (rf'Says("locked") /\ {LOCK}', rf'Says("unlocked") /\ {UNLOCK}')
         for body in (rules(*disjuncts), rules(*reversed(disjuncts))):
             self.use(LOCKS, SAYS + body)
-            self.expect(2, sentences(*self.ANN, "unlocked key=k1 user=bob"), ("overlapping-rules", 3))
-            self.expect(0, sentences(*self.ANN, *self.ANN))
+            line = 3 if body == rules(*reversed(disjuncts)) else 2  # that the first rule cannot explain
+            self.expect(2, sentences(*self.ANN, "unlocked key=k1 user=bob"), ("overlapping-rules", line))
+            self.expect(2, sentences(*self.ANN, *self.ANN), ("overlapping-rules", 2))
+            self.assertIn("M.tla:7 and M.tla:8", self.check(2, "a.log", "--map", "M.tla"))
             self.expect(1, sentences(self.ANN[0], "unlocked key=k1 user=bob"))
+        self.use(LOCKS, SAYS + rules(disjuncts[0].replace("locked", " locked"), disjuncts[1]))
+        self.expect(0, sentences(*self.ANN, *self.ANN))
+        self.expect(1, sentences(*self.ANN, "unlocked key=k1 user=bob"))
+
+    def test_rules_with_equally_many_conditions(self) -> None:
+        self.use(TILL, rules(r'event.level = "low" /\ PayIn(event.n)', PAY_OUT))
+        self.expect(2, payments(("out", 5, "low")), ("overlapping-rules", 1))
+        self.expect(2, payments(("in", 5, "low"), ("out", 5, "low"), ("out", 5, "info")), ("overlapping-rules", 3))
+
+    def test_a_rule_between_two_that_excuse_its_step(self) -> None:
+        self.use(TILL, rules(r'event.level = "warn" /\ UNCHANGED cash', PAY_OUT, PAY_IN, "UNCHANGED cash"))
+        self.expect(2, payments(("out", 90, "warn")), ("overlapping-rules", 1))
+
+    def test_a_check_with_a_checkpoint_cannot_try_the_rules(self) -> None:
+        for entities in ("", BY_TILL):
+            self.use(TILL, entities + self.WARNINGS)
+            self.write({"a.log": self.OVERDRAFT})
+            text = self.check(2, "a.log", "--map", "M.tla", "--checkpoint", f"state{len(entities)}")
+            self.assertIn("[overlapping-rules]", text)
 
     def test_patterns_below_a_common_condition(self) -> None:
         inner = rf'(Says("locked") /\ {LOCK}) \/ (Says("unlocked") /\ {UNLOCK})'
         self.use(LOCKS, SAYS + rf'Mapping == "key" \in DOMAIN event /\ ({inner})')
-        self.expect(2, sentences(*self.ANN, "unlocked key=k1 user=bob"), ("overlapping-rules", 3))
-        self.expect(0, sentences(*self.ANN))
+        self.expect(2, sentences(*self.ANN, "unlocked key=k1 user=bob"), ("overlapping-rules", 2))
+        self.expect(0, sentences(self.ANN[0]))
 
     def test_a_rule_for_other_lines_excuses_a_step(self) -> None:
         for entities in ("", BY_TILL):
@@ -91,7 +112,7 @@ class OverlappingRules(MappingGuessTest):
         self.expect(2, self.OVERDRAFT, ("overlapping-rules", 3))
         self.expect(0, self.COVERED)
 
-    def test_the_rule_with_more_conditions_is_meant(self) -> None:
+    def test_each_of_the_rules_may_be_meant(self) -> None:
         self.use(TILL, rules(PAY_IN, PAY_OUT, r'event.what = "in" /\ event.level = "warn" /\ UNCHANGED cash'))
         self.expect(2, payments(("in", 5, "info"), ("in", 50, "warn"), ("out", 20, "info")), ("overlapping-rules", 3))
         self.expect(0, payments(("in", 5, "info"), ("in", 50, "warn"), ("out", 5, "info")))
@@ -113,7 +134,7 @@ class OverlappingRules(MappingGuessTest):
 class Noise(MappingGuessTest):
     def test_a_line_with_all_the_fields_of_an_action_raises_no_doubt(self) -> None:
         """A logger with bound context writes such lines."""
-        self.use(LOCKS, TAKEN_AND_FREED)
+        self.use(LOCKS, TAKEN_AND_FREED + 'OtherLines == "ignored"')
         for text in ("upstream slow, retrying key=k1 user=ann attempt=1", "progress key=k1 user=ann done=50"):
             self.expect(0, sentences("lock taken key=k1 user=ann", text, "lock freed key=k1 user=ann"))
 
@@ -132,6 +153,11 @@ class Spellings(MappingGuessTest):
         for one, other in (("t1", "t1:"), ("41", "41.0")):
             self.expect(2, sentences(f"till={other} op=out", f"till={one} op=in n=5", f"till={other} op=out"),
                         ("value-spelling", 1))
+
+    def test_a_check_with_a_checkpoint_cannot_try_the_other_spelling(self) -> None:
+        self.use(LOCKS, TAKEN_AND_FREED)
+        self.write({"a.log": sentences("lock taken key=k1 user=ann", "lock freed key=k1 user=ann.")})
+        self.assertIn("[value-spelling]", self.check(2, "a.log", "--map", "M.tla", "--checkpoint", "state"))
 
     def test_a_verdict_that_does_not_depend_on_it_stays(self) -> None:
         self.use(LOCKS, TAKEN_AND_FREED)

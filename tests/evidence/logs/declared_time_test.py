@@ -111,6 +111,8 @@ class Declared(LogTest):
     def test_a_time_that_cannot_be_read_is_refused(self) -> None:
         for form in ("%d%b%Y %H:%M", "%m/%d/%Y %H.%M.%S", "%Y-%m-%d", "soon"):
             self.expect(3, timed(form, [0, 1, 2, 3]), "a.log:1", "ISO 8601")
+        text = (self.folder / "M.tla").read_text()
+        self.write({"M.tla": text.replace("====", 'IgnoredLines == event.op = "tick"\n====')})
         self.expect(0, json.dumps({"op": "tick", "done": "soon"}) + "\n" + timed(STAMPS[0], [0, 1, 2, 3]))
 
     def test_an_export_that_is_grouped_by_key(self) -> None:

@@ -263,7 +263,8 @@ class LogsOfFolder(FollowingTest):
             for fields in "<<>>", None, '[time |-> Captures(event.text, "^(\\\\S+)")[1]]':
                 with self.subTest(logs=logs, fields=fields):
                     self.follow(logs, fields)
-                    found = [doubt["code"] for doubt in self.stop(0)["doubts"] if doubt["fails_strict"]]
+                    found = [doubt["code"] for doubt in self.stop(2 if doubts else 0)["doubts"]
+                             if doubt["fails_strict"]]
                     self.assertEqual(found, doubts)
 
     def test_a_pass_has_the_doubts_about_order_that_the_finished_log_has(self):
@@ -278,9 +279,11 @@ class LogsOfFolder(FollowingTest):
                 ({"a.log": self.log((100, 1), (300, 3)), "b.log": self.log((200, 2))}, timed, [])):
             with self.subTest(codes):
                 self.follow(logs, fields)
-                followed = self.stop(0)
+                exit_code = 2 if codes else 0
+                followed = self.stop(exit_code)
                 self.assertEqual([code for code, _, _ in about_order(followed)], codes)
-                self.assertEqual(about_order(followed), about_order(self.check_json(0, "run", "--map", "M.tla")))
+                finished = self.check_json(exit_code, "run", "--map", "M.tla")
+                self.assertEqual(about_order(followed), about_order(finished))
                 self.assertIn("unfinished-trace", [doubt["code"] for doubt in followed["doubts"]])
 
     def test_a_pass_is_doubted_if_its_lines_are_gone(self):
@@ -288,7 +291,7 @@ class LogsOfFolder(FollowingTest):
         with self.unseen():
             (self.folder / "run/a.log").unlink()
             self.append("run/a.log", self.log((400, 4)))
-        self.assertIn("stamp-order", [doubt["code"] for doubt in self.stop(0)["doubts"]])
+        self.assertIn("stamp-order", [doubt["code"] for doubt in self.stop(2)["doubts"]])
 
     def test_a_log_may_begin_late_and_be_rotated(self):
         self.follow({"a.log": self.log((100, 1))}, self.FIELDS[1])
@@ -298,10 +301,10 @@ class LogsOfFolder(FollowingTest):
         self.assertEqual(self.stop(0)["events"], 4)
 
     def test_json_lines_without_nodes(self):
-        for fields in ("<<>>", None):
+        for fields, exit_code in ("<<>>", 2), (None, 2), ('[order |-> "file"]', 0):
             self.follow({f"{name}.jsonl": json_lines({"op": "up", "n": n} for n in numbers)
                          for name, numbers in (("a", (2, 3)), ("b", (1, 4)))}, fields)
-            self.assertEqual(self.stop(0)["events"], 4)
+            self.assertEqual(self.stop(exit_code)["events"], 4)
 
 
 class ManyOrders(FollowingTest):
@@ -331,7 +334,7 @@ class ManyOrders(FollowingTest):
         self.follow(0, "--max-cuts", "1000")
         # Only the second check reads this mapping, which no order satisfies.
         self.write(mapping("Mapping == IF event.n < 4 THEN Mix(event.n) ELSE h = event.n + 2000000", extends="H"))
-        self.assertIn("by their time stamps was inconclusive", self.stop(0)["text"])
+        self.assertIn("by their time stamps was inconclusive", self.stop(2)["text"])
 
     def test_a_signal_ends_a_search_that_is_stuck(self):
         self.follow(2000000, "--max-cuts", "1000000000")

@@ -41,15 +41,14 @@ class MissingZone(LogTest):
         for _ in self.each_mapping():
             for form, hours in itertools.product(LOCAL_FORMS, (1, -3, 5.5)):
                 logs = {"ann.log": ann(TURNS[1] + 4 + int(hours * HOUR), form), "bob.log": BOB}
-                self.assertIn(DOUBT, self.run_folder(2, logs, "--strict"))
-                self.assertIn(DOUBT, self.run_folder(0, logs))
+                self.assertIn(DOUBT, self.run_folder(2, logs))
                 self.run_folder(0, logs, "--strict", *ACCEPT)
 
     def test_a_violation_that_the_zone_may_cause_is_withdrawn_until_the_doubt_is_accepted(self):
         for is_by_stamps in self.each_mapping():
             for form in LOCAL_FORMS if is_by_stamps else ():
                 logs = {"ann.log": ann(TURNS[1] + 4, form), "bob.log": BOB}
-                self.assertIn("to get a verdict: log the zone", self.run_folder(2, logs))
+                self.assertIn("resolve missing-zone, or give --accept-doubt missing-zone", self.run_folder(2, logs))
                 self.run_folder(1, logs, *ACCEPT)
 
     def test_a_violation_in_every_order_of_the_logs_stands(self):
@@ -95,7 +94,7 @@ class MissingZone(LogTest):
             self.write(mapping(LOCK_RULES + keys, BY_STAMPS))
             text = self.run_folder(1, {"ann.log": stamped([1 - HOUR], GOOD[1:], form), "bob.log": bob})
             self.assertRegex(text, r"as UTC-1 the log violates at \S*bob.log:3")
-            self.assertEqual(text.count("[stamp-order]"), 1, text)
+            self.assertEqual(text.count(DOUBT), 1, text)
             if not keys:
                 self.assertIn("violated at event 4 (bob.log:3)", text)
 
@@ -145,7 +144,7 @@ class MissingZone(LogTest):
         for _ in self.each_mapping():
             for form, hours in itertools.product(LOCAL_FORMS, (1, -5, 9)):
                 logs = {"ann.log": ann(TURNS[1] + 4 + hours * HOUR, form), "bob.log": BOB, "cy.log": cy}
-                self.assertRegex(self.run_folder(2, logs, "--strict"), r"missing-zone \d+/ann.log|as UTC")
+                self.assertRegex(self.run_folder(2, logs, "--strict"), r"\d+/ann.log: .*\[missing-zone\]")
 
     def test_a_correct_run_whose_logs_lack_two_different_zones_does_not_violate(self):
         """Cy acquires and Ann releases, so neither UTC nor the zone of one of them explains both logs."""
@@ -171,7 +170,7 @@ class MissingZone(LogTest):
             self.write(mapping(LOCK_RULES + keys, BY_STAMPS))
             ann_log = log("ann", day, 40, 45, 10, 15)
             self.expect(0, {"ann.log": ann_log, "bob.log": log("bob", day, 46, 47, 1, 5)}, "[guessed-date]",
-                        strict=False)
+                        options=("--accept-doubt", "guessed-date"))
             self.expect(1, {"ann.log": ann_log, "bob.log": log("bob", day, 46, 47, 1, 5).replace("bob", "cy", 1)})
 
     def test_a_log_without_steps_needs_no_zone_and_gives_none(self):

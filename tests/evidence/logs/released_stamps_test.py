@@ -11,6 +11,7 @@ from pathlib import Path
 from evidence_fixture import EvidenceTest
 
 STAMPS = {"slash": "03/17/2026 {}", "zone": "2026-03-17 {} CET", "yearless": "Mar 17 {} +0100"}
+ACCEPT = "--accept-doubt", "shifted-time"
 NOTE = "lack the dates or zones"
 
 
@@ -42,13 +43,15 @@ class ReleasedStampsTest(EvidenceTest):
                 with self.subTest(name=name, time=time):
                     self.write({"2.log": STAMPS[name].format("00:02:00") + " op=begin job=b\n",
                                 "3.log": finish(name, time)})
-                    self.assertIn(NOTE, self.check(0, "2.log", "--map", "ByJob.tla", "--resume", f"{name}.ByJob",
-                                                   "--checkpoint", "next", "--strict"))
-                    self.check(exit_code, "3.log", "--map", "ByJob.tla", "--resume", "next", "--strict")
+                    resumed = "2.log", "--map", "ByJob.tla", "--resume", f"{name}.ByJob"
+                    self.assertIn("[shifted-time]", self.check(2, *resumed))
+                    self.assertIn(NOTE, self.check(0, *resumed, "--checkpoint", "next", "--strict", *ACCEPT))
+                    self.check(exit_code, "3.log", "--map", "ByJob.tla", "--resume", "next", "--strict", *ACCEPT)
 
     def test_a_pipe(self) -> None:
         log = self.log("zone") + finish("zone", "00:06:01")
-        self.assertIn(NOTE, self.check(1, "-", "--map", "ByJob.tla", "--resume", "zone.ByJob", input=log))
+        self.assertIn(NOTE, self.check(1, "-", "--map", "ByJob.tla", "--resume", "zone.ByJob", *ACCEPT,
+                                       input=log))
         out = self.check(3, "-", "--map", "Whole.tla", "--resume", "zone.Whole", input=log)
         self.assertRegex(out, "(?s)earlier release.*without --resume")
 

@@ -4,7 +4,7 @@ import json
 import time
 import unittest
 
-from evidence_fixture import mapping
+from evidence_fixture import LOCK_RULES, mapping
 from log_fixture import EPOCH, GOOD, LogTest, otlp_batch, otlp_record
 
 BACK = "[time-goes-back]"
@@ -107,7 +107,8 @@ class Folders(LogTest):
     def test_parts_that_begin_in_the_same_second(self):
         parts = {"app.1.log": stamped([0], GOOD[1:]), "app.2.log": stamped([0, 1], [GOOD[0], ("tick", "")]),
                  "app.log": stamped([1], GOOD[1:])}
-        self.expect(1, parts, "app.1.log:1")
+        self.expect(2, parts, "app.1.log:1", "[late-start]")
+        self.expect(1, parts, "app.1.log:1", options=("--accept-doubt", "late-start"))
 
     def test_names_and_times_that_disagree_otherwise(self):
         self.expect(2, {"app.log.1": stamped([1, 3]), "app.log": stamped([0, 2], GOOD[2:])}, BACK)
@@ -126,7 +127,8 @@ class Folders(LogTest):
         for older, newer in (("db-2026-03-01_000000.log", "db-2026-03-02_000000.log"), ("part1.log", "part2.log"),
                              ("2026-03-01.app.log", "2026-03-02.app.log"), ("app-old.log", "app.log")):
             self.expect(2, {older: freed, newer: held}, "[parts-as-nodes]")
-        self.expect(0, {"node1.log": freed, "node2.log": held}, "concurrent nodes")
+        self.expect(2, {"node1.log": freed, "node2.log": held}, "concurrent nodes")
+        self.expect(0, {"node1.log": freed, "node2.log": held}, options=("--order", "file"))
 
     def test_files_that_do_not_overlap_are_no_nodes(self):
         self.expect(2, {"before.log": stamped([0], GOOD[1:]), "after.log": stamped([9], GOOD)}, "[parts-as-nodes]")
@@ -162,6 +164,7 @@ class Batches(LogTest):
     def test_equal_times_matter_only_between_checked_records(self):
         first = ("one", "a", self.records("ann", 1, 1))
         self.expect(2, otlp_batch(first, ("one", "b", self.records("bob", 1, 1))), "[equal-times]")
+        self.write(mapping(LOCK_RULES + 'IgnoredLines == "op" \\notin DOMAIN event'))
         self.expect(0, otlp_batch(first, ("one", "b", [{"timeUnixNano": f"{EPOCH + 1}000000000"}])))
 
 

@@ -14,6 +14,7 @@ from seeds import are_fixed, for_each_seed
 
 RULES = LOCK_RULES + 'IgnoredLines == event.op = "tick"\n'
 ONE_KEY = 'Entities == IF "op" \\in DOMAIN event THEN {"key"} ELSE {}\n'
+ACCEPT = "--accept-doubt", "time-goes-back"
 # LogFields, and the options.
 ORDERS: tuple[tuple[str | None, tuple[str, ...]], ...] = (
     (None, ()),
@@ -84,15 +85,15 @@ class IgnoredLines(EvidenceTest):
             ahead = Line(60_000, "tick", "nobody")
             lines = [*steps[:place - 1], ahead, steps[place], steps[place - 1], *steps[place + 1:]]
             self.write(LOCK, mapping(RULES + ONE_KEY, None), files_of("logs", {"api.log": lines}))
-            self.assertIn("time-goes-back", self.check(0, "logs/api.log", "--map", "M.tla"))
+            self.assertIn("time-goes-back", self.check(0, "logs/api.log", "--map", "M.tla", *ACCEPT))
 
     def test_a_late_step_may_explain_a_failure_by_preceding_an_earlier_step_than_the_failed_one(self) -> None:
         steps = [Line(20, "acquire", "ann"), Line(69, "release", "ann"), Line(40, "release", "ann"),
                  Line(43, "acquire", "ann")]
         self.write(LOCK, mapping(RULES + ONE_KEY, None),
                    files_of("logs", {"api.log": [Line(9000, "tick", "nobody"), *steps]}))
-        self.check(0, "logs/api.log", "--map", "M.tla")
-        self.assertIn("time-goes-back", self.check(0, "logs/api.log", "--map", "M.tla", "--checkpoint", "c"))
+        self.check(0, "logs/api.log", "--map", "M.tla", *ACCEPT)
+        self.assertIn("time-goes-back", self.check(0, "logs/api.log", "--map", "M.tla", "--checkpoint", "c", *ACCEPT))
 
     def test_seeds_with_twin_lines_and_with_equal_stamps(self) -> None:
         self.seen = set()
@@ -138,7 +139,7 @@ class IgnoredLines(EvidenceTest):
             logs = {"api.log": [Line(10, "acquire", "ann"), *noise, Line(10, "release", "ann")],
                     "db.log": [Line(10, "acquire", "bob"), Line(10, "release", "bob")]}
             self.write(files_of("logs", logs))
-            self.assertIn("[guessed-nodes]", self.check(0, "logs", "--map", "M.tla"))
+            self.assertIn("[guessed-nodes]", self.check(2, "logs", "--map", "M.tla"))
 
     def test_a_copy_with_noise_of_its_own_is_found_in_any_notation(self) -> None:
         steps = [Line(0, "acquire", "ann"), Line(10, "release", "ann")]

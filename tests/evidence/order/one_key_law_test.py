@@ -32,7 +32,7 @@ class Outcome:
     exit_code: int  # with --strict
     doubts: frozenset[str]
     error: str
-    lenient_exit_code: int  # without it
+    lenient_exit_code: int  # 0 also for a pass that only doubts remove
 
 
 @dataclass(frozen=True)
@@ -59,7 +59,7 @@ def is_same(pair: Pair, *notes: str) -> bool:
 
 
 def begins_with_the_other_order(pair: Pair) -> bool:
-    """Both doubt a late line and fail --strict. Without it, the one whose first reading conforms exits with 0."""
+    """Both doubt a late line. It removes the pass of one, and the violation of the other."""
     both = (pair.whole, pair.by_entity)
     return ({one.lenient_exit_code for one in both} == {0, 2} and all(one.exit_code == 2 for one in both)
             and not (pair.whole.doubts & pair.by_entity.doubts).isdisjoint({"time-goes-back", "runs-backwards"}))
@@ -71,7 +71,7 @@ EXCEPTIONS: dict[str, Callable[[Pair], bool]] = {
     "late lines of a key may have either order":
         lambda pair: differs_by(pair, "time-goes-back") and "time-goes-back" in pair.by_entity.doubts
         and pair.by_entity.exit_code == 2,
-    "late lines are sorted first, so only --strict gives the same exit code": begins_with_the_other_order,
+    "late lines are sorted first, so the doubt removes another verdict": begins_with_the_other_order,
     "lines of a key that nothing orders are bad input": lambda pair: "nothing orders this line" in pair.by_entity.error,
     "there is no --start to advise":
         lambda pair: differs_by(pair, "late-start") and pair.whole.exit_code == pair.by_entity.exit_code,
@@ -81,9 +81,9 @@ EXCEPTIONS: dict[str, Callable[[Pair], bool]] = {
 def outcome_of(folder: Path, arguments: Sequence[str], text: str | None) -> Outcome:
     done = run_verb(folder, "check", *arguments, "--strict", "--json", input=text)
     result = json.loads(done.stdout)["checks"][0]
-    lenient = run_verb(folder, "check", *arguments, input=text) if done.returncode == 2 else done
+    is_pass = (result["limit"] or {}).get("name") in ("doubt", "vacuity", "unread")
     return Outcome(done.returncode, frozenset(doubt["code"] for doubt in result["doubts"]),
-                   result["summary"] if done.returncode == 3 else "", lenient.returncode)
+                   result["summary"] if done.returncode == 3 else "", 0 if is_pass else done.returncode)
 
 
 def check_both_ways(folder: Path, arguments: Sequence[str], text: str | None) -> Pair:

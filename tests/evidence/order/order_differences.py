@@ -41,7 +41,7 @@ def refuses(checker: Checker, mode: Mode, declaration: Declaration, names: tuple
 
 
 def has_exit_codes(result: Result, expected: Expectation) -> bool:
-    return (result.exit_code, result.strict_exit_code) == (expected.exit_code, expected.strict_exit_code)
+    return (result.exit_code, result.plain_exit_code) == (expected.exit_code, expected.plain_exit_code)
 
 
 def has_doubt(result: Result, expected: Expectation) -> bool:
@@ -85,13 +85,13 @@ def compare(run: Run, mode: Mode, checker: Checker = check) -> Comparison:
 
 
 def describe_expected(expected: Expectation) -> str:
-    return f"{expected.exit_code}/{expected.strict_exit_code} {'|'.join(sorted(expected.doubts))}".strip()
+    return f"{expected.exit_code}/{expected.plain_exit_code} {'|'.join(sorted(expected.doubts))}".strip()
 
 
 def describe_result(result: Result) -> str:
-    """The exit codes without and with --strict, the doubts, and the limit that was reached."""
+    """The two exit codes, the doubts, and the limit that was reached."""
     limit = [f"limit:{result.limit}"] if result.limit and result.exit_code == 2 else []
-    return " ".join([f"{result.exit_code}/{result.strict_exit_code}", *sorted(result.doubts), *limit])
+    return " ".join([f"{result.exit_code}/{result.plain_exit_code}", *sorted(result.doubts), *limit])
 
 
 def describe(comparison: Comparison) -> str:

@@ -34,7 +34,7 @@ class Modes(unittest.TestCase):
                 comparison = compare(run, mode)
                 self.assertFalse(comparison.kind in KINDS, f"{name}: {describe(comparison)}{show(run)}")
                 self.counts[name, comparison.kind] += 1
-                self.counts[name, comparison.result.strict_exit_code] += 1
+                self.counts[name, comparison.result.plain_exit_code] += 1
                 self.counts[name, "resumed"] += "--resume" in comparison.result.command
 
     def test_law_each_mode_agrees_with_the_oracle(self) -> None:
@@ -119,7 +119,7 @@ class Oracle(unittest.TestCase):
     def test_the_fixed_seeds_draw_each_kind_of_log(self) -> None:
         runs = [draw_run(seed) for seed in range(SEED_COUNT)]
         self.assertLessEqual({(0, 0), (0, 2), (1, 1), (2, 2)},
-                             {(one.exit_code, one.strict_exit_code) for one in map(expect, runs)})
+                             {(one.exit_code, one.plain_exit_code) for one in map(expect, runs)})
         for name, holds in {
             "named nodes": lambda run: run.stream_count > len(run.logs),
             "mixed precisions": lambda run: len({log.tick for log in run.logs}) > 1,
@@ -145,7 +145,7 @@ class Oracle(unittest.TestCase):
         def misreading(misread) -> Checker:
             def checker(run: Run, _: Mode) -> Result:
                 found = expect(misread(run))
-                return Result(found.exit_code, found.strict_exit_code, frozenset(sorted(found.doubts)[:1]),
+                return Result(found.exit_code, found.plain_exit_code, frozenset(sorted(found.doubts)[:1]),
                               min(found.blamed, default=None))
             return checker
 

@@ -166,8 +166,8 @@ def is_weaker_answer(run: Run, mode: Mode, result: Result, allowed: list[Expecta
         return False
     if result.exit_code == 1:
         return any(result.blamed in one.blamed for one in allowed)
-    if result.exit_code == 0:  # --strict fails, because a line was checked too late or its time was not used
-        return result.strict_exit_code == 2 and (result.doubts != {"unused-clock"} or any(
+    if result.exit_code == 0:  # the pass is in doubt, because a line was checked too late or its time was not used
+        return result.plain_exit_code == 2 and (result.doubts != {"unused-clock"} or any(
             one.exit_code == 0 for one in allowed))
     is_followed_pipe = mode.input == "follow" and "a file in place of -" in result.message
     has_dropped_lines = sum(len(log.lines) for log in run.logs) > 16 and result.limit.startswith("entity-")

@@ -3,6 +3,7 @@
 import contextlib
 import json
 import shlex
+from collections.abc import Callable
 from dataclasses import dataclass, replace
 from datetime import datetime, timedelta
 from pathlib import Path
@@ -17,7 +18,7 @@ RULES = LOCK_RULES + f'IgnoredLines == event.op = "{IGNORED}"'
 ONE_KEY = '\nEntities == IF "op" \\in DOMAIN event THEN {"key"} ELSE {}'
 END = "end"  # the operation of the line that ends a followed node, so that no signal is needed
 # These doubts are about other questions: whether files are rotated parts, and whether a followed folder is complete.
-OTHER_DOUBTS = ("parts-as-nodes", "unknown-end")
+OTHER_DOUBTS = ("guessed-nodes", "parts-as-nodes", "unknown-end")
 OPTIONS = ("--map", "M.tla", "--accept-doubt", ",".join(OTHER_DOUBTS))
 
 
@@ -40,13 +41,13 @@ MODES = {
 
 @dataclass(frozen=True)
 class Result:
-    exit_code: int
-    strict_exit_code: int
-    doubts: frozenset[str] = frozenset()  # that fail --strict
+    exit_code: int  # as in Expectation
+    plain_exit_code: int
+    doubts: frozenset[str] = frozenset()  # without the notes
     blamed: Location | None = None
     limit: str = ""
     message: str = ""
-    command: str = ""  # that repeats the check with --strict, in its folder
+    command: str = ""  # that repeats the check, in its folder
 
 
 def log_fields(declaration: Declaration, has_ends: bool = False) -> str:
@@ -93,10 +94,10 @@ def before_checkpoint(run: Run) -> Run:
     return replace(run, logs=tuple(map(beginning, run.logs)))
 
 
-def read_result(exit_code: int, strict_exit_code: int, output: str, run: Run, command: str) -> Result:
+def read_result(exit_code: int, plain_exit_code: int, output: str, run: Run, command: str) -> Result:
     printed = json.loads(output)
     if "error" in printed:
-        return Result(exit_code, strict_exit_code, message=printed["error"]["message"], command=command)
+        return Result(exit_code, plain_exit_code, message=printed["error"]["message"], command=command)
     check = printed["checks"][0]
     failures = (check["entities"] or {}).get("failures")
     event, blamed = failures[0] if failures else check["event"], None
@@ -104,7 +105,7 @@ def read_result(exit_code: int, strict_exit_code: int, output: str, run: Run, co
         blamed = (run.logs[0].name if len(run.logs) == 1 else Path(event["file"]).name, event["line"])
     doubts = frozenset(one["code"] for one in check["doubts"] if one["fails_strict"]) - set(OTHER_DOUBTS)
     hints = [one["hint"] for one in check["diagnostics"] if one["severity"] == "error" and one["hint"]]
-    return Result(exit_code, strict_exit_code, doubts, blamed, (check["limit"] or {}).get("name", ""),
+    return Result(exit_code, plain_exit_code, doubts, blamed, (check["limit"] or {}).get("name", ""),
                   "; ".join([check["summary"], *hints]), command)
 
 
@@ -112,14 +113,27 @@ def shell_words(*arguments: str) -> str:
     return shlex.join(("kelpie", "check", *arguments, *OPTIONS))
 
 
+def check_and_accept(check: Callable[..., tuple[int, str]], run: Run, command: str) -> Result:
+    """`check` takes further options. Accepting the doubts must give back the verdict that they have removed."""
+    exit_code, output = check()
+    if not output.startswith("{"):
+        return Result(exit_code, exit_code, message=output, command=command)
+    result = read_result(exit_code, exit_code, output, run, command)
+    if result.limit != "doubt" and "--accept-doubt" not in result.message:
+        return result
+    accepted = check("--accept-doubt", ",".join(sorted(result.doubts)))[0]
+    assert accepted == (0 if result.limit == "doubt" else 1), f"{accepted} with accepted doubts: {result}"
+    return replace(result, exit_code=0) if accepted == 0 else result
+
+
 def check_once(folder: Path, run: Run, arguments: tuple[str, ...], piped: str = "", before: str = "") -> Result:
-    """Checks without --strict too, if that may change the exit code."""
     text = (folder / piped).read_text() if piped else ""
-    words = ("check", *arguments, *OPTIONS, "--json")
-    strict = run_verb(folder, *words, "--strict", input=text)
-    lenient = run_verb(folder, *words, input=text) if strict.returncode == 2 else strict
-    command = f"{before}{f'cat {piped} | ' if piped else ''}{shell_words(*arguments, '--strict')}"
-    return read_result(lenient.returncode, strict.returncode, lenient.stdout, run, command)
+
+    def check(*options: str) -> tuple[int, str]:
+        done = run_verb(folder, "check", *arguments, *OPTIONS, "--json", *options, input=text)
+        return done.returncode, done.stdout
+
+    return check_and_accept(check, run, f"{before}{f'cat {piped} | ' if piped else ''}{shell_words(*arguments)}")
 
 
 def check_resumed(folder: Path, run: Run, trace: str) -> Result:
@@ -139,7 +153,7 @@ def check_resumed(folder: Path, run: Run, trace: str) -> Result:
 
 
 def check_on_spark(folder: Path, run: Run, trace: str) -> Result:
-    command = shlex.join(("spark-submit", "spark.py", trace, *OPTIONS, "--strict"))
+    command = shlex.join(("spark-submit", "spark.py", trace, *OPTIONS))
     piece_bytes = max(200, max(path.stat().st_size for path in (folder / "logs").iterdir()) // 2 + 1)
 
     def job(*options: str) -> tuple[int, str]:
@@ -149,13 +163,9 @@ def check_on_spark(folder: Path, run: Run, trace: str) -> Result:
                                  "--json")
 
     try:
-        strict = job("--strict")
-        lenient = job() if strict[0] == 2 else strict
+        return check_and_accept(job, run, command)
     except spark.JobError as error:
         return Result(3, 3, message=str(error), command=command)
-    if not lenient[1].startswith("{"):
-        return Result(lenient[0], strict[0], message=lenient[1], command=command)
-    return read_result(lenient[0], strict[0], lenient[1], run, command)
 
 
 def check_in_mode(folder: Path, run: Run, mode: Mode) -> Result:

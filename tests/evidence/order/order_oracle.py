@@ -156,8 +156,8 @@ def search(run: Run, precedes: Reading, take: Callable[[str, Step], str | None] 
 
 @dataclass(frozen=True)
 class Expectation:
-    exit_code: int
-    strict_exit_code: int
+    exit_code: int  # 0 also for a pass that a doubt removes, and that --accept-doubt gives back
+    plain_exit_code: int  # with no flags
     doubts: frozenset[str] = frozenset()  # the result has exactly one of them, or no doubt if there are none
     blamed: frozenset[Location] = frozenset()  # a violation names one of them
 

@@ -129,7 +129,8 @@ class Counters(EvidenceTest):
         for padding in (0, 3000):
             lines = [{"n": 5, "op": "release", "who": "bob"}, *({"n": 6 + i, "op": "beat"} for i in range(padding)),
                      {"n": 4, "op": "acquire", "who": "bob"}]
-            self.write(LOCK, mapping(log_fields="[seq |-> event.n]"), {"a.log": json_lines(lines)})
+            self.write(LOCK, mapping(LOCK_RULES + 'IgnoredLines == event.op = "beat"', "[seq |-> event.n]"),
+                       {"a.log": json_lines(lines)})
             text = self.check(3, "a.log", "--map", "M.tla")
             self.assertIn(f"a.log:{padding + 2}:", text)
             self.assertIn("found:    4\n", text)
@@ -184,7 +185,8 @@ class EqualTimes(EvidenceTest):
                     self.write(LOCK, mapping(LOCK_RULES + keys, f'[{fields}, clock_error |-> "7"]'),
                                {f"{folder}/api.log": log((1, "acquire", "ann"), (1, "acquire", "bob")),
                                 f"{folder}/db.log": log((1, "release", "ann"), (last, "release", "bob"))})
-                    self.assertEqual("[equal-times]" in self.check(0, folder, "--map", "M.tla", *options), has_doubt)
+                    text = self.check(2 if has_doubt else 0, folder, "--map", "M.tla", *options)
+                    self.assertEqual("[equal-times]" in text, has_doubt)
 
     def test_operations_that_overlap_and_a_few_ties_are_no_doubt(self):
         self.assertEqual(self.codes(0, [("put", 1, 10, 20), ("put", 2, 10, 20), ("get", 1, 10, 20)]), [])
@@ -233,7 +235,8 @@ class Hints(EvidenceTest):
     def test_the_hints_for_a_counter_name_remedies_that_work(self):
         ops = zip(("acquire", "release") * 2, (1, 2, 1, 2), (10, 20, 30, 40))
         restarted = {"run/a.log": "".join(f"ts={ts} n={n} op={op} who=ann\n" for op, n, ts in ops)}
-        late = {"run/a.log": "ts=11 n=1 op=acquire who=ann\nts=10 n=2 op=release who=ann\n", "run/b.log": ""}
+        late = {"run/a.log": "ts=11 n=1 op=acquire who=ann\nts=10 n=2 op=release who=ann\n",
+                "run/b.log": "ts=20 n=1 op=acquire who=bob\n"}
         causal = 'seq |-> event.n, order |-> "causal"'
         for logs, fields, hint, remedy in (
                 (restarted, "seq |-> event.n", "in place of seq", 'order |-> "file"'),
