@@ -34,6 +34,9 @@ void AddLineFields(const std::string& owner, const std::vector<trace::Value::Fie
       all.push_back({FieldExpression(owner, name), name, value.as_bool() ? "true" : "false", false});
     } else if (kind == trace::ValueKind::kRecord && depth < kDepthMax) {
       AddLineFields(FieldExpression(owner, name), value.fields(), depth + 1, all);
+    } else if (!value.is_unknown()) {
+      // Only its presence can tell the kind.
+      all.push_back({"(" + trace::QuotedString(name) + " \\in DOMAIN " + owner + ")", name, "true", false});
     }
   }
 }

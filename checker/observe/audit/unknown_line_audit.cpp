@@ -16,7 +16,10 @@ std::string SampleOfLine(const LineFields& fields) {
   std::string sample;
   for (const LineField& field : fields.all) {
     sample += (sample.empty() ? "" : " ") + field.name + "=";
-    sample += field.text.find(' ') != std::string::npos ? trace::QuotedString(field.text) : field.text;
+    const bool has_parts = field.expression.starts_with('(');
+    sample += has_parts                                   ? "..."
+              : field.text.find(' ') != std::string::npos ? trace::QuotedString(field.text)
+                                                          : field.text;
   }
   return sample.empty() ? "a line without fields" : sample;
 }

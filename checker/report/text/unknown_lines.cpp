@@ -53,8 +53,10 @@ void WriteKindEntries(const KindEntries& entries, const RunsOfMapping& runs, std
     out += PadLeft(std::to_string(entry.count), kCountWidth) + "  " + Pad(place_of(entry), width) + "  " +
            Shorten(trace::PrintableLine(entry.first->sample), kSampleBytesMax) + "\n";
     const observe::Resemblance& near = entry.resemblance;
-    if (near.reason.empty()) continue;
     const std::string indent(kCountWidth + 4, ' ');
+    if (entry.first->tests.empty())
+      out += indent + "no field tells its kind; to declare it, write a pattern for event.text\n";
+    if (near.reason.empty()) continue;
     const tla::SourceMap& sources = *runs[entry.run]->sources;
     out += indent + trace::PrintableLine(near.reason) + "\n";
     if (!near.rule.is_known()) continue;
