@@ -174,11 +174,15 @@ class Proposer {
       apart.condition = "the processes may write in another order than they act";
       return {apart, as_written};
     }
-    if (Has("clock_error")) return {};
     const bool has_stamps = Has("time") || FindLog("") != nullptr || input_.reading().lanes.reader.stamp_order;
+    if (*kind == DoubtKind::kBehindClock && has_stamps) {
+      const std::string error = Has("clock_error") ? Get("clock_error") : "0";
+      return {{{{"order", ""}, {"seq", ""}, {"clock_error", error}},
+               "the time stamps give the order, and one call checks the finished log"}};
+    }
+    if (Has("clock_error") || *kind == DoubtKind::kBehindClock) return {};
     switch (*kind) {
-      case DoubtKind::kRunsBackwards:
-      case DoubtKind::kBehindClock: return {ByStamps("")};
+      case DoubtKind::kRunsBackwards: return {ByStamps("")};
       case DoubtKind::kTimeGoesBack: {
         // Only a counter confirms the order of lines that are far from the place of their stamps.
         const bool counts = !Has("seq") && (Has("order") || Extends("Kelpie"));

@@ -1,5 +1,5 @@
 // However a run is saved, and however small the windows are:
-//   1. no presentation of a violating run passes --strict;
+//   1. no presentation of a violating run passes;
 //   2. no presentation of a conforming run violates.
 // A checker that refuses everything obeys both, so a presentation that the manual describes must get its exact verdict.
 #include <gtest/gtest.h>
@@ -28,7 +28,8 @@ struct Trial {
 
 // The trace stands before, between or after the options.
 std::vector<std::string> CommandLine(const Presentation& saved, Choices& choices) {
-  std::vector<std::vector<std::string>> groups = {{saved.trace}, {"--strict"}, {"--repairs", "0"}};
+  // Each presentation has the whole run, which nothing in a rotated log can show.
+  std::vector<std::vector<std::string>> groups = {{saved.trace}, {"--accept-doubt", "late-start"}, {"--repairs", "0"}};
   for (std::size_t i = 0; i < saved.options.size(); i += 2) groups.push_back({saved.options[i], saved.options[i + 1]});
   std::vector<std::string> words = {"check"};
   while (!groups.empty()) {
