@@ -74,6 +74,8 @@ class Proposer {
     for (trace::Doubt& doubt : doubts) {
       if (!IsDeclarable(doubt)) continue;
       const ProposedChanges changes = ChangesFor(doubt, orders, HasDoubt(result, DoubtKind::kWithheldLine));
+      if (changes.empty() && doubt.is(DoubtKind::kBehindClock))
+        doubt.cure += "; LogFields also needs a `time` if EntityTick reads no stamp";
       if (changes.empty()) continue;
       doubt.cure = doubt.is(DoubtKind::kCopiedLines)    ? "move the copy out of the folder, or "
                    : doubt.is(DoubtKind::kPartsAsNodes) ? "join the parts into one file, oldest first, or "
@@ -178,7 +180,7 @@ class Proposer {
     if (*kind == DoubtKind::kBehindClock && has_stamps) {
       const std::string error = Has("clock_error") ? Get("clock_error") : "0";
       return {{{{"order", ""}, {"seq", ""}, {"clock_error", error}},
-               "the time stamps give the order, and one call checks the finished log"}};
+               "one call checks the finished log; it also needs a `time` if EntityTick reads no stamp"}};
     }
     if (Has("clock_error") || *kind == DoubtKind::kBehindClock) return {};
     switch (*kind) {

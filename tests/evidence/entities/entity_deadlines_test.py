@@ -471,8 +471,8 @@ class Deadlines(EvidenceTest):
 
     def test_a_stamp_that_is_ahead_causes_no_violation(self) -> None:
         self.write(files(), {"t.log": stamped((0, "begin", "a"), (9e8, "ping", ""), (1, "settle", "a"))})
-        self.assertIn("behind-clock", self.check(0, *CHECK))
-        self.assertRegex(self.check(2, *CHECK, "--strict"), "--strict .*behind-clock")
+        self.assertRegex(self.check(0, *CHECK), "note: .*behind-clock")
+        self.assertRegex(self.check(2, *CHECK, "--checkpoint", "c"), "in doubt: behind-clock")
 
     def test_an_entity_from_before_the_log(self) -> None:
         start = (EARLY + 'event.op # "begin" /\\ phase = "held" /\\ now = LineTime '
@@ -539,7 +539,7 @@ class SparkJob(StagesTest):
 
     def test_a_line_far_behind_the_time_of_the_log_has_the_doubt_of_one_check(self) -> None:
         self.write(files(), {"t.log": stamped(*holds(200, range(0)), (7, "begin", "late"))})
-        (warning,) = [row for row in self.check(0, *CHECK).splitlines() if "behind-clock" in row]
+        (warning,) = re.findall(r"note: (.*\[behind-clock\])", self.check(0, *CHECK))
         exit_code, output = self.finish(self.partition("t.log", options=CHECK[1:], part_count=3))
         self.assertEqual((exit_code, warning in output), (2, True), output)
 
@@ -670,7 +670,7 @@ class Gaps(EvidenceTest):
     def test_the_missing_lines_may_meet_a_deadline_or_end_pending_work(self):
         for checks, rest in ("INVARIANT InTime", self.steps(9, "begin", "b")), ("PROPERTY Steps", ""):
             self.use(self.steps(0, "begin", "a") + self.NOTICE + rest, checks)
-            self.assertIn("a gap at t.log:2", self.check(2, *CHECK, "--assume-end"))
+            self.assertIn("resolve lost-lines, or give", self.check(2, *CHECK, "--assume-end"))
             self.check(1, *CHECK, "--assume-end", *self.ACCEPT)
 
 

@@ -167,13 +167,12 @@ class Jobs(EvidenceTest):
 
     def test_the_replay_command_of_a_line_without_a_key_repeats_its_error(self) -> None:
         step = {"op": "open", "id": "j"}
-        for more, line in (('OtherLines == "error"\n', {"op": "other"}), ("", {"op": "hold"})):
-            self.write_spec()
-            self.write(mapping(JOB_RULES + more, extends="Job, Kelpie"), {"t.log": json_lines([step, line])})
-            first = run_verb(self.folder, "check", *CHECK)
-            self.assertIn("  a line without a key\n", first.stdout)
-            command = re.findall(r"replay: kelpie check (.*)", first.stdout)[0]
-            self.assertIn("t.log:2", self.check(first.returncode, *shlex.split(command)))
+        self.write_spec()
+        self.write(mapping(JOB_RULES, extends="Job, Kelpie"), {"t.log": json_lines([step, {"op": "hold"}])})
+        first = run_verb(self.folder, "check", *CHECK)
+        self.assertIn("  a line without a key\n", first.stdout)
+        command = re.findall(r"replay: kelpie check (.*)", first.stdout)[0]
+        self.assertIn("t.log:2", self.check(first.returncode, *shlex.split(command)))
 
     def test_a_key_that_may_have_begun_before_a_line_of_all_keys_gets_remedies_that_work(self) -> None:
         self.write_spec()

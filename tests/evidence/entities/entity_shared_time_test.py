@@ -124,7 +124,7 @@ class SharedTime(EvidenceTest):
                 self.use(short, fields, "event.t", shortest=0)
                 self.write(texts)
                 self.assertRegex(self.check(2, log, "--map", "M.tla"),
-                                 "`clock_error`.*`time`.*\n.*a late line was checked")
+                                 "(?s)to resolve behind-clock: .*clock_error.*`time`")
                 self.check(2, log, "--map", "M.tla", "--checkpoint", "c")
                 self.check(2, log, "--map", "M.tla", "--resume", "c")
                 self.check(0, log, "--map", "M.tla", *ACCEPT_LATE)
@@ -159,7 +159,7 @@ class SharedTime(EvidenceTest):
                     self.use(holds, fields, "event.t", shortest)
                     self.write(joined(logs))
                     check = "all.log", "--map", "M.tla", *options
-                    self.assertIn("a late line was checked", self.check(2, *check))
+                    self.assertIn("[behind-clock]", self.check(2, *check))
                     self.check(accepted_exit_code, *check, *ACCEPT_LATE)
                     self.use(holds, "[time |-> event.t, clock_error |-> 0]", "event.t", shortest)
                     self.check(1 - accepted_exit_code, *check)
