@@ -3,6 +3,7 @@
 import datetime
 import json
 import random
+import re
 import signal
 import subprocess
 import unittest

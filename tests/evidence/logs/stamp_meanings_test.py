@@ -28,6 +28,7 @@ EntityTick == Pass(LineTime)
 Mapping == (event.op = "begin" /\\ Begin) \\/ (event.op = "finish" /\\ Finish)"""
 WHOLE_LOG = """Mapping == \\/ event.op = "begin" /\\ (Pass(LineTime) \\cdot Begin) /\\ event.job = "a"
            \\/ event.op = "finish" /\\ (Pass(LineTime) \\cdot Finish) /\\ event.job = "a\""""
+NOISE = '\nIgnoredLines == "op" \\in DOMAIN event /\\ event.op \\in {"banner", "ping"}'
 
 
 def text(*stamps: str) -> str:
@@ -45,7 +46,7 @@ def written(form: str, seconds: Sequence[int]) -> list[str]:
 class DeadlineTest(LogTest):
     def allow(self, seconds: int, fields: str = "<<>>", rules: str = BY_ENTITY) -> None:
         self.write({"Job.tla": SPEC % seconds, "Job.cfg": "INIT Init\nNEXT Next\nINVARIANT InTime\n"},
-                   mapping(rules, fields, "Job, Kelpie, Sequences"))
+                   mapping(rules + NOISE, fields, "Job, Kelpie, Sequences"))
 
 
 class Deadlines(DeadlineTest):
@@ -161,7 +162,7 @@ class Deadlines(DeadlineTest):
         for rules in BY_ENTITY, WHOLE_LOG:
             self.allow(2 * DAY, rules=rules)
             self.expect(2, log, GUESSED, "a.log:1", "day 4 of month 3", "the log violates", "time_format")
-            self.expect(0, log, GUESSED, strict=False)
+            self.expect(0, log, GUESSED, options=("--accept-doubt", "guessed-date"))
             self.allow(3600, rules=rules)
             self.expect(1, log)
             self.allow(40 * DAY, rules=rules)
@@ -418,7 +419,7 @@ class DeadlinesAcrossLogs(DeadlineTest):
         self.allow(300, "[clock_error |-> 0]", BY_ENTITY)
         check = ("logs", "--map", "M.tla", "--checkpoint", "state", "--resume", "state")
         self.write({"logs/a.log": "Mar 10 22:00:00 op=begin job=a\n", "logs/b.log": ""})
-        self.check(0, *check)
+        self.check(0, *check, "--accept-doubt", "empty-log")
         self.write({"logs/b.log": "2026-03-10T22:00:09Z op=finish job=a\n"})
         self.assertIn("without --resume", self.check(3, *check))
         self.check(0, *check[:-2])

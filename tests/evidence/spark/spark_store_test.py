@@ -140,9 +140,7 @@ class SparkStore(StagesTest):
         self.assertGreaterEqual(taken_count, 4)
 
     def test_an_error_beside_a_stack_trace_ends_the_job(self) -> None:
-        other_lines = 'OtherLines == "error"\nIgnoredLines == event.op = "heartbeat"\nMapping =='
-        self.write({"spec/M.tla": ACCOUNTS["spec/M.tla"].replace("Mapping ==", other_lines),
-                    "app.log": "".join([*TEXT[:30], STACK_TRACES[1], *TEXT[30:], text_line(99, {"op": "odd"})])})
+        self.write({"app.log": "".join([*TEXT[:30], STACK_TRACES[1], *TEXT[30:], text_line(99, {"op": "odd"})])})
         self.assertIn("app.log:65", self.check(3, "app.log", *MAP))
         self.assert_refused("app.log:(65|3[1-4])")
 
@@ -162,7 +160,7 @@ class SparkStore(StagesTest):
                     "day/h=3/part.log": "".join(TEXT[40:]), "day/h=3/notes.txt": "text\n"})
         exit_code, output = self.finish(self.partition("day/h=*"))
         self.assertEqual([log.name for log in self.job.logs], [f"day/h={n}/part.log" for n in (1, 2, 3)])
-        self.assertEqual(exit_code, 0, output)
+        self.assertEqual(exit_code, 2, output)
         self.assertRegex(output, r"day/h=3/notes.txt: .*\[unread-file\]")
         self.assertIn("day/h=1/part.log to day/h=3/part.log follow each other in time", output)
 
