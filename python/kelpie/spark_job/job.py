@@ -58,10 +58,10 @@ def is_url(name: str) -> bool:
     return re.match(r"[a-z][a-z0-9+.-]*://|file:/", name) is not None
 
 
-def make_doubt(code: str, file: str, message: str, count: int) -> Any:
-    """As the result of a shard has it. `kelpie report` weighs it under --strict."""
+def make_doubt(code: str, file: str, message: str, count: int, is_note: bool = False) -> Any:
+    """As the result of a shard has it. `kelpie report` weighs it."""
     return {"code": code, "file": file, "line": 0, "offset": 0, "message": message, "subject": "",
-            "note": code == "ordered-by-time", "count": count, "key": ""}
+            "note": is_note or code == "ordered-by-time", "count": count, "key": ""}
 
 
 def pack(value: Any) -> bytes:

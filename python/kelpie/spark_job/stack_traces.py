@@ -74,4 +74,4 @@ def stack_trace_doubts(blanked: collections.Counter[str]) -> list[Any]:
     count = sum(blanked.values())
     message = (f"the job has left out {count} lines of stack traces, the first in this file; no rule takes them, and "
                "they are not counted as ignored")
-    return [make_doubt("continued-line", file, message, count) for file in list(+blanked)[:1]]
+    return [make_doubt("continued-line", file, message, count, is_note=True) for file in list(+blanked)[:1]]

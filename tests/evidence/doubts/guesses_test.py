@@ -277,12 +277,6 @@ class Files(GuessTest):
         self.use({"logs/combined.log": lines, "logs/error.log": lines.splitlines(True)[1]})
         self.assertIn("without this file the log conforms [copied-lines]", self.check(2, "logs", *CHECK))
 
-    def test_a_violation_in_a_rotated_log_names_the_part_that_was_taken_for_its_beginning(self):
-        lines = holds("ann", (0, 10), (20, 30)).splitlines(True)
-        self.use({"logs/app.log.1": "".join(lines[1:3]), "logs/app.log": lines[3]})
-        self.assertRegex(self.check(2, "logs", *CHECK), r"app.log.1.*oldest part.*late-start")
-        self.check(1, "logs", *CHECK, "--accept-doubt", "late-start")
-
     def test_copied_noise_is_no_doubt(self):
         noise = f"{stamp(15)} ERROR timeout\n"
         rules = mapping(log_fields=None)["M.tla"].replace("====", NOISE + "====")

@@ -38,7 +38,8 @@ Steps == {steps}
 """
 PLAIN = {"tick": "t >= now /\\ now' = t /\\ Keep", "began": "{now}", "settle": "TRUE", "times": "Nat",
          "invariant": 'phase = "held" => now <= began + 300', "steps": "[][TRUE]_vars"}
-RULES = r"""Mapping ==
+RULES = r"""IgnoredLines == event.op = "ping"
+Mapping ==
   \/ event.op = "begin" /\ Begin
   \/ event.op = "renew" /\ Renew
   \/ event.op = "settle" /\ Settle
@@ -50,6 +51,7 @@ ALL = 'Entities == IF event.op \\in {"tick", "skip"} THEN AllEntities ELSE {even
 NEIGHBORS = ("k0", "k5", "k48")  # keys of one partition of the table
 CHECK = ("t.log", "--map", "M.tla")
 ACCEPT_LATE = ("--accept-doubt", "behind-clock")
+EITHER_ORDER = ("--accept-doubt", "time-goes-back")  # for steps of one entity whose stamps contradict the file
 EXPIRING = ("now' = t /\\ IF phase = \"held\" /\\ t > began + {n} THEN phase' = \"expired\" /\\ UNCHANGED began "
             "ELSE Keep")
 
@@ -385,8 +387,8 @@ class Deadlines(EvidenceTest):
             with self.subTest(lines=lines):
                 self.write(files(ALL + "EntityTick == Tick(LineTime)\n" + TICK_RULES))
                 one_pass = "/dev/stdin", *CHECK[1:], "--checkpoint", "c"
-                output = self.check(0, *one_pass, *ACCEPT_LATE, input=stamped(*lines))
-                self.check(2 if "behind-clock" in output else 0, *one_pass, input=stamped(*lines))
+                output = self.check(0, *one_pass, *ACCEPT_LATE, *EITHER_ORDER, input=stamped(*lines))
+                self.check(2, *one_pass, input=stamped(*lines))
                 self.assertRegex(output, f":{len(lines)}: the time .*(behind-clock|time-goes-back)")
 
     def test_a_late_line_has_its_own_time_in_a_declared_order(self) -> None:
@@ -404,7 +406,7 @@ class Deadlines(EvidenceTest):
             self.write(files(tick=tick, settle="Age >= 2"))
             for begin, exit_code in (10, 0), (11, 0), (12, 1):
                 lines = stamped((13, "settle", "a"), (begin, "begin", "a"))
-                self.check(exit_code, "/dev/stdin", *CHECK[1:], "--checkpoint", "c", input=lines)
+                self.check(exit_code, "/dev/stdin", *CHECK[1:], "--checkpoint", "c", *EITHER_ORDER, input=lines)
 
     def test_an_entity_from_before_the_log_begins_at_its_first_line(self) -> None:
         start = EARLY + 'event.op # "begin" /\\ phase = "held" /\\ now = LineTime /\\ began = now\n'
@@ -432,15 +434,15 @@ class Deadlines(EvidenceTest):
             for before in [], [(8, "ping", "")]:
                 with self.subTest(lines=lines, before=before):
                     self.write({"t.log": stamped(*before, *lines)})
-                    self.check(exit_code, *CHECK)
-                    self.check(exit_code, *CHECK, "--entity", "b")
+                    self.check(exit_code, *CHECK, *EITHER_ORDER)
+                    self.check(exit_code, *CHECK, *EITHER_ORDER, "--entity", "b")
 
     def test_entity_start_may_read_its_state_from_a_late_line(self) -> None:
         start = EARLY + 'phase = IF event.op = "sweep" THEN "expired" ELSE "none"\n'
         self.write(files("Entities == {event.id}\n" + start + RULES))
         for sweep, exit_code in (10, 0), (14, 1):
             self.write({"t.log": stamped((13, "begin", "b"), (sweep, "sweep", "b"))})
-            self.check(exit_code, *CHECK)
+            self.check(exit_code, *CHECK, *EITHER_ORDER)
 
     def test_law_entities_from_before_the_log_violate_only_if_the_sorted_log_does(self) -> None:
         def law(seed: int) -> None:

@@ -7,8 +7,8 @@ import signal
 import subprocess
 import unittest
 
-from entities.entity_deadlines_test import (ALL, BY_STAMP, CHECK, EXPIRING, NEIGHBORS, RULES, TICK_RULES, failures_of,
-                                            files, stamp, stamped)
+from entities.entity_deadlines_test import (ALL, BY_STAMP, CHECK, EITHER_ORDER, EXPIRING, NEIGHBORS, RULES, TICK_RULES,
+                                            failures_of, files, stamp, stamped)
 from evidence_fixture import BIN, LOCK, LOCK_RULES, EvidenceTest, json_lines, mapping, run_verb
 from seeds import for_each_seed
 
@@ -52,7 +52,7 @@ class LateLines(EvidenceTest):
         """The entity `a` must settle by the second `last`. A checkpoint rules out a second check."""
         for second, exit_code in (last, 0), (last + 1, 1):
             self.write({"t.log": stamped(*lines, (second, "settle", "a"))})
-            self.assertNotIn("behind-clock", self.check(exit_code, *CHECK, "--checkpoint", "c"))
+            self.assertNotIn("behind-clock", self.check(exit_code, *CHECK, *EITHER_ORDER, "--checkpoint", "c"))
 
     def test_a_late_line_that_precedes_a_step_does_not_get_the_time_of_that_step(self) -> None:
         rules = RULES + '  \\/ event.op = "use" /\\ phase = "held"\n'
@@ -121,8 +121,8 @@ class LateLines(EvidenceTest):
                                  (1, [(0, "renew", "a"), (1, "sweep", "a")]),
                                  (0, [(0, "renew", "a"), (5, "settle", "a"), (3, "renew", "a")])):
             self.write({"t.log": stamped(*lines)})
-            self.check(exit_code, *CHECK)
-            self.check(exit_code, *CHECK, "--entity", "a")
+            self.check(exit_code, *CHECK, *EITHER_ORDER)
+            self.check(exit_code, *CHECK, *EITHER_ORDER, "--entity", "a")
 
     def test_a_start_with_unknown_values_is_tried_at_a_late_line(self) -> None:
         life = [(t, op, "a") for t in range(20, 120, 5) for t, op in ((t, "begin"), (t + 2, "settle"))]
@@ -130,7 +130,7 @@ class LateLines(EvidenceTest):
             with self.subTest(values=values, rest=len(rest)):
                 self.write(files(BY_STAMP + OPEN_START.replace("0..LineTime", values) + RULES, settle="Age >= 2"),
                            {"t.log": stamped((13, "settle", "a"), (10, "renew", "a"), *rest)})
-                self.check(0, *CHECK)
+                self.check(0, *CHECK, *EITHER_ORDER)
                 self.write({"t.log": stamped((13, "settle", "a"), (12, "renew", "a"), *rest)})
                 self.assertIn(run_verb(self.folder, "check", *CHECK).returncode, (1, 2))
 
@@ -141,7 +141,7 @@ class LateLines(EvidenceTest):
         for count in 1, 20:
             uses = [(t, "use", "a") for t in range(count)]
             self.write({"t.log": stamped(*uses, (32, "settle", "a"), (30, "use", "a"))})
-            self.assertIn("time-goes-back", self.check(0, *CHECK))
+            self.assertIn("time-goes-back", self.check(0, *CHECK, *EITHER_ORDER))
             self.write({"t.log": stamped(*uses, (32, "use", "a"), (30, "sweep", "a"))})
             self.assertIn("entity-orders", self.check(2, *CHECK))
 
@@ -152,7 +152,7 @@ class LateLines(EvidenceTest):
                             for i in range(6000)]
                 lines = [line for _, line in sorted(arrivals)]
                 self.write(files(declarations + RULES), {"t.log": stamped(*lines)})
-                self.check(0, *CHECK)
+                self.check(0, *CHECK, *EITHER_ORDER)
                 lines[5900] = lines[5900][0], "sweep", "a"
                 self.write({"t.log": stamped(*lines)})
                 self.check(1, *CHECK)
@@ -164,11 +164,11 @@ class LateLines(EvidenceTest):
         for declarations, lines in itertools.product((BY_STAMP, WITHOUT_TICK), (late, on_time, both_late)):
             with self.subTest(declarations=declarations, lines=lines):
                 self.write(files(declarations + RULES), {"t.log": stamped(*lines)})
-                self.assertRegex(self.check(0, *CHECK), f"t.log:{len(lines)}: this line .* equal .*time-goes-back")
+                self.assertRegex(self.check(2, *CHECK), f"t.log:{len(lines)}: this line .* equal .*time-goes-back")
                 (self.folder / "c").unlink(missing_ok=True)
                 for count, exit_code in (len(lines) - 1, 1), (len(lines), 0):
                     self.write({"t.log": stamped(*lines[:count])})
-                    self.check(exit_code, *CHECK, "--checkpoint", "c", "--resume", "c")
+                    self.check(exit_code, *CHECK, *EITHER_ORDER, "--checkpoint", "c", "--resume", "c")
                 self.write(mapping(declarations + RULES, "[time |-> event.ts, clock_error |-> 5]", "Hold, Kelpie"))
                 self.check(0, "-", *CHECK[1:], input=stamped(*lines))
 
@@ -256,7 +256,7 @@ class LateLines(EvidenceTest):
             for values, exit_code, reason in ("0..1", 0, "time-goes-back"), ("Nat", 2, "entity-orders"):
                 with self.subTest(first=first, later=len(later), values=values):
                     self.write(files(BY_STAMP + start.format(values) + rules, invariant="TRUE"))
-                    self.assertIn(reason, self.check(exit_code, *CHECK))
+                    self.assertIn(reason, self.check(exit_code, *CHECK, *EITHER_ORDER))
 
     def test_a_log_of_a_folder_may_grow_by_a_late_line(self) -> None:
         lines = (1, "begin", "a"), (6, "settle", "a"), (5, "begin", "b")
@@ -297,7 +297,8 @@ class LateLines(EvidenceTest):
         least_age = draw.choice([0, 2])
         self.write(files(invariant=draw.choice([IN_TIME, IN_TIME, IN_TIME_AWAKE]), settle=f"Age >= {least_age}"),
                    {"t.log": stamped(*lines)})
-        done = run_verb(self.folder, "check", *CHECK, "--json", "--entity", key := draw.choice("abcdef"))
+        done = run_verb(self.folder, "check", *CHECK, *EITHER_ORDER, "--json", "--entity",
+                        key := draw.choice("abcdef"))
         end = max(time for time, _, _ in lines)
         expected = {one for one in "abcdef"
                     if not has_behavior([(time, op) for time, op, name in lines if name == one], end, least_age)}

@@ -95,9 +95,6 @@ class OneKey(EvidenceTest):
                     self.assertFalse(comparison.kind in KINDS, describe(comparison))
 
 
-IGNORES_PINGS = 'IgnoredLines == event.op = "ping"'
-
-
 class Ticks(EvidenceTest):
     def test_the_ticks_between_concurrent_steps_do_not_use_up_the_search(self) -> None:
         pings = [(t / 100, "ping", "", 0) for t in range(1500)]
@@ -105,7 +102,7 @@ class Ticks(EvidenceTest):
             with self.subTest(mode=mode, end=end):
                 steps = (1, "begin", "a", 1), (2, "renew", "a", 2), (4, "renew", "a", 1), (end, "settle", "a", 2)
                 self.write(files(tick=EXPIRING.format(n=6000), invariant="TRUE"),
-                           mapping(BY_STAMP.replace("LineTime", "LineTimeMs") + HOLD_RULES + IGNORES_PINGS,
+                           mapping(BY_STAMP.replace("LineTime", "LineTimeMs") + HOLD_RULES,
                                    "[time |-> event.ts, clock_error |-> 5, node |-> event.w]", "Hold, Kelpie"),
                            {"t.log": json_lines({"ts": stamp(t), "op": op, "id": key, "w": w}
                                                 for t, op, key, w in sorted([*pings, *steps]))})

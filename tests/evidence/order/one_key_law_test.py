@@ -65,7 +65,7 @@ def begins_with_the_other_order(pair: Pair) -> bool:
             and not (pair.whole.doubts & pair.by_entity.doubts).isdisjoint({"time-goes-back", "runs-backwards"}))
 
 
-# docs/logs.md has the first four, under "By entity".
+# docs/logs.md has them, under "By entity".
 EXCEPTIONS: dict[str, Callable[[Pair], bool]] = {
     "a file is taken in its order, and a folder by its stamps": takes_the_doubted_order,
     "late lines of a key may have either order":
@@ -73,8 +73,6 @@ EXCEPTIONS: dict[str, Callable[[Pair], bool]] = {
         and pair.by_entity.exit_code == 2,
     "late lines are sorted first, so the doubt removes another verdict": begins_with_the_other_order,
     "lines of a key that nothing orders are bad input": lambda pair: "nothing orders this line" in pair.by_entity.error,
-    "there is no --start to advise":
-        lambda pair: differs_by(pair, "late-start") and pair.whole.exit_code == pair.by_entity.exit_code,
 }
 
 
