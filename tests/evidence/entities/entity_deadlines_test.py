@@ -375,7 +375,7 @@ class Deadlines(EvidenceTest):
 
     def test_a_late_line_may_precede_the_tick_that_expires_its_entity_and_later_ones(self) -> None:
         self.write(files(tick=EXPIRING.format(n=10), invariant="TRUE"))
-        for last, options in (13, ()), (60, ACCEPT_LATE):
+        for last, options in (13, ()), (60, ACCEPT_LATE + EITHER_ORDER):
             lines = stamped((0, "begin", "a"), *((t, "ping", "") for t in (10, 11, 12, last)), (9.5, "settle", "a"))
             self.check(0, "/dev/stdin", *CHECK[1:], "--checkpoint", "c", *options, input=lines)
 
@@ -434,8 +434,9 @@ class Deadlines(EvidenceTest):
             for before in [], [(8, "ping", "")]:
                 with self.subTest(lines=lines, before=before):
                     self.write({"t.log": stamped(*before, *lines)})
-                    self.check(exit_code, *CHECK, *EITHER_ORDER)
-                    self.check(exit_code, *CHECK, *EITHER_ORDER, "--entity", "b")
+                    options = *EITHER_ORDER, "--accept-doubt", "runs-backwards"  # the stamps of some only decrease
+                    self.check(exit_code, *CHECK, *options)
+                    self.check(exit_code, *CHECK, *options, "--entity", "b")
 
     def test_entity_start_may_read_its_state_from_a_late_line(self) -> None:
         start = EARLY + 'phase = IF event.op = "sweep" THEN "expired" ELSE "none"\n'
@@ -474,8 +475,8 @@ class Deadlines(EvidenceTest):
 
     def test_a_stamp_that_is_ahead_causes_no_violation(self) -> None:
         self.write(files(), {"t.log": stamped((0, "begin", "a"), (9e8, "ping", ""), (1, "settle", "a"))})
-        self.assertRegex(self.check(0, *CHECK), "note: .*behind-clock")
-        self.assertRegex(self.check(2, *CHECK, "--checkpoint", "c"), "in doubt: behind-clock")
+        self.assertRegex(self.check(0, *CHECK, *EITHER_ORDER), "note: .*behind-clock")
+        self.assertRegex(self.check(2, *CHECK, *EITHER_ORDER, "--checkpoint", "c"), "in doubt: behind-clock")
 
     def test_an_entity_from_before_the_log(self) -> None:
         start = (EARLY + 'event.op # "begin" /\\ phase = "held" /\\ now = LineTime '

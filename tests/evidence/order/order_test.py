@@ -99,7 +99,8 @@ class Windows(EvidenceTest):
                      step("a", "Read", "a", 1), step("a", "Write", "b", 1), *marks(8300),
                      step("a", "Write", "b", 2), step("a", "Write", "b", 2), step("b", "Write", "a", 1, **cause)]
             self.write(CELL, {"log.jsonl": json_lines({**line, "hybrid_ns": i} for i, line in enumerate(lines))})
-            self.check(exit_code, "log.jsonl", "--spec", "Cell.tla")
+            self.check(exit_code, "log.jsonl", "--spec", "Cell.tla", "--order", "causal",
+                       "--accept-doubt", "unused-clock")
 
 
 class Conflicts(EvidenceTest):
@@ -121,7 +122,7 @@ Pass(d) == ~shut[d] /\\ UNCHANGED shut
 Next == \\E d \\in Door : Shut(d) \\/ \\E e \\in Door \\ {{d}} : Pass(d) /\\ {condition}
 ====
 """})
-                self.check(0, "log.jsonl", "--spec", "Doors.tla")
+                self.check(0, "log.jsonl", "--spec", "Doors.tla", "--order", "causal")
 
 
 class Counters(EvidenceTest):

@@ -59,7 +59,7 @@ class GarageTest(EvidenceTest):
 class Ends(GarageTest):
     def expect_end(self, has_ended, gate, **others):
         for released, options, exit_code in ((RELEASED, ["--require-end"], 0 if has_ended else 2),
-                                             (RELEASED[:-1], [], 1 if has_ended else 0)):
+                                             (RELEASED[:-1], ["--accept-doubt", "open-obligation"], int(has_ended))):
             run = self.write_run({"controller.log": [*ASSIGNED, *released, "30 stop"], "gate.log": gate, **others})
             with self.subTest(gate=gate, options=options):
                 self.check(exit_code, run, "--map", "M.tla", "--strict", "--repairs", "0", *options)

@@ -187,11 +187,13 @@ class Finished(EvidenceTest):
             return {"op": op, "who": "ann", "ts": f"2026-03-02T10:00:0{second}Z", "clock": {op: 1}}
 
         for fields in None, "<<>>", '[clock_error |-> "5"]', "[node |-> event.op, vclock |-> event.clock]":
+            guesses = ("--accept-doubt", "stamp-order,guessed-nodes,parts-as-nodes") if fields in (None, "<<>>") else ()
             for damage, exit_code in ("", 0), ('{"op": }\n', 3):
                 self.write(LOCK, mapping(RULES, fields), {"run/a.log": json_lines([step("release", 1)]) + damage,
                                                           "run/b.log": json_lines([step("acquire", 2)])})
                 with self.subTest(fields=fields, damage=damage):
-                    self.assertIn("a.log:2" if damage else "conforms", self.check(exit_code, "run", "--map", "M.tla"))
+                    text = self.check(exit_code, "run", "--map", "M.tla", *guesses)
+                    self.assertIn("a.log:2" if damage else "conforms", text)
 
     def test_a_folder_blames_no_line_that_another_order_explains(self) -> None:
         self.write(LOCK, mapping(RULES), {"run/a.log": log("0+ann 11-ann"),
