@@ -253,6 +253,7 @@ class TraceFormatTest(DriveTest):
             ---- MODULE Log ----
             EXTENDS Spec
             VARIABLE event
+            LogFields == <<>>
             Mapping == event.outcome = "refused" /\ Add(event.input.k)
             ====
         """)
