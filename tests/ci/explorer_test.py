@@ -143,17 +143,17 @@ class ExplorerTest(RepositoryTest):
                                "Next == \\E g \\in 1..2 : Join(g) \\/ Admit(g)")
         self.write("M.tla", "---- MODULE M ----\nEXTENDS Queue\nVARIABLE event\nMapping ==\n"
                    ' \\/ event.msg = "joined" /\\ Join(event.g)\n'
-                   ' \\/ event.msg = "admitted" /\\ Admit(event.g)\n====\n')
+                   ' \\/ event.msg = "admitted" /\\ Admit(event.g)\nIgnoredLines == event.msg = "request"\n====\n')
         lines = [{"msg": "joined", "g": 1}, {"path": "/join", "msg": "request", "trace": 2**60 + 1},
                  {"msg": "joined", "g": 2}, {"msg": "admitted", "g": 2}]
         self.write("app.jsonl", "".join(json.dumps({"level": "INFO", **line}) + "\n" for line in lines))
-        self.explore(1, "app.jsonl", *spec, "--map", "M.tla")
+        self.explore(1, "app.jsonl", *spec, "--map", "M.tla", "--show-ignored")
         self.assertIn("item 1 of q was written by event 1 (app.jsonl:1) Join", self.text(".why"))
         self.assertIn(f'"request" path="/join" trace={2**60 + 1}', self.text(".screen .rest"))
 
     def test_a_large_state_begins_with_what_the_step_names(self):
         orders = self.write_shop("run")
-        self.explore(0, "run", *SHOP)
+        self.explore(2, "run", *SHOP)  # the orders are still open
         self.open("#event=50")
         order = f'"{orders[-1]}"'
         self.assertEqual(self.page.texts(".named > *"),
@@ -273,7 +273,8 @@ class ExplorerTest(RepositoryTest):
     def test_a_mapped_log_with_model_values(self):
         self.write_spec("Lock", LOCK, "CONSTANT Client = {a, b}")
         self.write("Map.tla", '---- MODULE Map ----\nEXTENDS Lock\nVARIABLE event\nMapping ==\n'
-                   ' \\/ event.op = "in" /\\ Acquire(event.who)\n \\/ event.op = "out" /\\ Release(event.who)\n====\n')
+                   ' \\/ event.op = "in" /\\ Acquire(event.who)\n \\/ event.op = "out" /\\ Release(event.who)\n'
+                   'IgnoredLines == event.op = "ping"\n====\n')
         lines = [f"INFO é op={op} who={who}" for op, who in zip(["in", "ping", "out", "in", "in"], "aaaba")]
         text = "\r\n".join(lines) + "\r\n"
         for content in text.encode("utf-8-sig"), text.encode("utf-16"), gzip.compress(text.encode()):

@@ -261,9 +261,11 @@ class ReportTest(GateTest):
         results, mark = ["front.json", "back.json"], "front.log has changed [other-sources] (accepted)"
         self.assertIn("--accept-doubt other-sources", self.run_verb(2, "report", *results, "--accept-doubt", "cut-off"))
         output = self.run_verb(0, "report", *results, "--accept-doubt", "cut-off,other-sources", "--sarif", "r.sarif")
-        for text in (output, *((self.folder / name).read_text() for name in ("summary.md", "r.sarif"))):
-            self.assertIn(mark, text.replace("\\", ""))
-        for code, exit_code, text in (("other-sources", 0, mark), ("other-source", 3, "kelpie.toml:11: ")):
+        self.assertRegex(output, "^front.log: conforms.*; accepted: other-sources\n")
+        for name in "summary.md", "r.sarif":
+            self.assertIn(mark, (self.folder / name).read_text().replace("\\", ""))
+        for code, exit_code, text in (("other-sources", 0, "accepted: other-sources"),
+                                      ("other-source", 3, "kelpie.toml:11: ")):
             self.write({"kelpie.toml": PROJECT + f'accept-doubt = ["{code}"]\n'})
             self.assertIn(text, self.run_verb(exit_code, "report", *results))
         self.check(0, "--only", "back")

@@ -102,7 +102,8 @@ class TextTest(EntityTest):
 
     def test_a_pass_names_what_it_has_not_checked(self):
         self.write({"a.log": json_lines(GOOD)})
-        text = self.check(0, "a.log", *MAP, "--config", "Live.cfg")
+        self.check(2, "a.log", *MAP, "--config", "Live.cfg")
+        text = self.check(0, "a.log", *MAP, "--config", "Live.cfg", "--accept-doubt", "open-obligation")
         self.assertIn("a.log: conforms to Job: 2 entities, 1 open, 1 pending\n", text)
         self.assertIn("Ends of entity b, whose last line is a.log:2", text)
         self.assertIn("no relation between entities was checked", text)
