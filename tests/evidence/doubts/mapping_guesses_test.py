@@ -57,7 +57,8 @@ class MappingGuessTest(EvidenceTest):
         """The check under --strict has these doubts, each with its line."""
         self.write({"a.log": log})
         result = self.check_json(exit_code, "a.log", "--map", "M.tla", "--strict")
-        self.assertEqual([(one["code"], one["line"]) for one in result["doubts"] if one["fails_strict"]], list(doubts))
+        self.assertEqual([(one["code"], one["line"]) for one in result["doubts"] if one["class"] == "doubt"],
+                         list(doubts))
 
 
 class OverlappingRules(MappingGuessTest):
@@ -99,7 +100,8 @@ class OverlappingRules(MappingGuessTest):
         inner = rf'(Says("locked") /\ {LOCK}) \/ (Says("unlocked") /\ {UNLOCK})'
         self.use(LOCKS, SAYS + rf'Mapping == "key" \in DOMAIN event /\ ({inner})')
         self.expect(2, sentences(*self.ANN, "unlocked key=k1 user=bob"), ("overlapping-rules", 2))
-        self.expect(0, sentences(self.ANN[0]))
+        self.use(LOCKS, SAYS + rf'Mapping == "key" \in DOMAIN event /\ ({inner})'.replace('"locked"', '" locked"'))
+        self.expect(0, sentences(*self.ANN))
 
     def test_a_rule_for_other_lines_excuses_a_step(self) -> None:
         for entities in ("", BY_TILL):

@@ -654,7 +654,7 @@ class Gaps(EvidenceTest):
 
     def use(self, log, checks="INVARIANT InTime"):
         keys = BY_STAMP.replace("{event.id}", 'IF "id" \\in DOMAIN event THEN {event.id} ELSE {}')
-        self.write(mapping(RULES + keys, extends="Hold, Kelpie"),
+        self.write(mapping(RULES + keys + 'OtherLines == "ignored"', extends="Hold, Kelpie"),
                    {"Hold.tla": HOLD.format(**{**PLAIN, "steps": '<>(phase = "done")'}),
                     "Hold.cfg": "INIT Init NEXT Next " + checks, "t.log": log})
 
