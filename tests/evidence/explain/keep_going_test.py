@@ -379,10 +379,11 @@ class KeepGoingTest(EvidenceTest):
         self.use(burst + [sell(10, 10 * i) for i in range(1, 30)])
         self.assertIn("lost track at event 39 (log:39)", self.assert_stops("lost-track", *CHECK)["text"])
 
-    def test_liveness_is_undecided_after_a_rejected_line(self):
+    def test_liveness_is_decided_after_a_rejected_line(self):
         self.use([send(1, 30), send(2)])
         self.write({"Post.cfg": POST["Post.cfg"] + "PROPERTY Emptied\n"})
-        self.assertIn("Emptied was not decided", self.check(0, *CHECK, "--accept", "known"))
+        self.assertIn("[open-obligation]", self.check(2, *CHECK, "--accept", "known"))
+        self.assertIn("Emptied: violated", self.check(1, *CHECK, "--accept", "known", "--assume-end"))
         self.write({"log": json_lines([send(1)])})
         self.assert_stops("liveness", *CHECK, "--assume-end")
 

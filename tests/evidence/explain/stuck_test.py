@@ -205,7 +205,7 @@ Step == IsPut \/ IsTake"""
         self.write(SHELF, trace_spec(model=UNASKED), {"T.tla": module})
         self.assert_blames_take(2)
         self.write({"T.tla": module.replace("Log", "Catalog")})
-        self.assertEqual(self.codes(0), [])
+        self.assertEqual(self.codes(0, "--accept-doubt", "nothing-checked"), [])
         self.assert_blames_take(2, "--cursor", "l")
 
     def test_a_look_at_the_next_line_hides_no_last_line(self):
