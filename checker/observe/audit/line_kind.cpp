@@ -139,6 +139,11 @@ std::string LineKind::Key() const {
   for (const std::vector<LineTest>* const list : {&tests, &sources}) {
     for (const LineTest& test : *list) key.append("\n").append(test.field).append("\n").append(test.pattern);
   }
+  // A pattern does not show whether the codes of its lines vary, so lines with other codes get other keys.
+  key += '\0';
+  const LineField* const text = tests.size() == 1 && tests[0].literal.empty() ? fields.Find(tests[0].field) : nullptr;
+  for (const std::string& code : text != nullptr ? CodesOfText(text->text) : std::vector<std::string>())
+    key += code + ",";
   return key;
 }
 

@@ -18,7 +18,7 @@ namespace {
 struct PatternPiece {
   enum class Kind : std::uint8_t { kWord, kMark, kBlank, kValue, kTime, kBare, kEnclosed };
   Kind kind = Kind::kWord;
-  std::string text;
+  std::string text;  // of a value that has several parts: empty
 
   [[nodiscard]] bool is_value() const { return kind == Kind::kValue || kind == Kind::kTime; }
 };
@@ -30,31 +30,32 @@ std::size_t PlaceInNames(std::string_view names, std::string_view name) {
 }
 
 // An address such as 127.0.0.1:80 is one value.
-void AddValuePiece(PieceKind kind, PatternPieces& pieces) {
+void AddValuePiece(PieceKind kind, std::string_view text, PatternPieces& pieces) {
   const auto last = std::ranges::find_if(pieces.rbegin(), pieces.rend(), [](const PatternPiece& piece) {
     return piece.kind != PieceKind::kMark || piece.text.size() > 1;
   });
-  if (last == pieces.rend() || !last->is_value()) return pieces.push_back({kind, ""});
+  if (last == pieces.rend() || !last->is_value()) return pieces.push_back({kind, std::string(text)});
   pieces.erase(last.base(), pieces.end());
-  pieces.back().kind = std::max(pieces.back().kind, kind);
+  pieces.back() = {std::max(pieces.back().kind, kind), ""};
 }
 
-void AddTextPieces(std::string_view text, const std::set<std::string>& label_keys, bool is_inner,
-                   PatternPieces& pieces) {
+void AddTextPieces(std::string_view text, const std::set<std::string>& label_keys, const std::set<std::string>& names,
+                   bool is_inner, PatternPieces& pieces) {
   using Token = trace::LineToken::Kind;
   std::string key;
-  for (const trace::LineToken& token : trace::TokensOf(text)) {
+  for (const trace::LineToken& token : trace::TokensOf(text, names)) {
     if (token.kind == Token::kKey) key = token.text;
     if (token.kind == Token::kBare || token.kind == Token::kEnclosed) {
       const bool has_words =
           label_keys.contains(key) || IsLevelField(key) || IsLoggerField(key) || RankAsMessageField(key) != SIZE_MAX;
       if (has_words && !is_inner) {
-        AddTextPieces(token.text, label_keys, true, pieces);
+        AddTextPieces(token.text, label_keys, names, true, pieces);
       } else {
-        pieces.push_back({token.kind == Token::kBare ? PieceKind::kBare : PieceKind::kEnclosed, ""});
+        pieces.push_back(
+            {token.kind == Token::kBare ? PieceKind::kBare : PieceKind::kEnclosed, std::string(token.text)});
       }
     } else if (token.is_value()) {
-      AddValuePiece(token.kind == Token::kTime ? PieceKind::kTime : PieceKind::kValue, pieces);
+      AddValuePiece(token.kind == Token::kTime ? PieceKind::kTime : PieceKind::kValue, token.text, pieces);
     } else if (token.text.find_first_not_of(" \t\r") != std::string_view::npos) {
       pieces.push_back({token.kind == Token::kMark ? PieceKind::kMark : PieceKind::kWord, std::string(token.text)});
     } else if (!pieces.empty() && pieces.back().kind == PieceKind::kBlank) {
@@ -95,7 +96,7 @@ std::size_t FindLevelPiece(const PatternPieces& pieces) {
   std::size_t word_count = 0;
   for (std::size_t i = 0; i + 1 < pieces.size() && word_count <= kWordsBeforeMax; ++i) {
     const std::string& text = pieces[i].text;
-    const std::string before = i > 0 ? pieces[i - 1].text : "";
+    const std::string before = i > 0 && pieces[i - 1].kind < PieceKind::kValue ? pieces[i - 1].text : "";
     const bool stands_out = std::ranges::none_of(text, trace::IsLower) || before == "[" || before == "=";
     if (pieces[i].kind == PieceKind::kWord && stands_out && IsLevelWord(text)) return i;
     const bool is_after_time = i > 1 && before == " " && pieces[i - 2].kind == PieceKind::kTime;
@@ -145,6 +146,70 @@ std::string_view ReadablePrefix(std::string_view text) {
   return text.substr(0, size);
 }
 
+PatternPieces PiecesOfText(std::string_view text, const std::set<std::string>& label_keys,
+                           const std::set<std::string>& names) {
+  PatternPieces pieces;
+  AddTextPieces(ReadablePrefix(text), label_keys, names, false, pieces);
+  return pieces;
+}
+
+// The place after the level. A line without one has only values and marks before its message.
+std::size_t FindMessagePiece(const PatternPieces& pieces) {
+  if (const std::size_t level = FindLevelPiece(pieces); level < pieces.size()) return level + 1;
+  const auto is_in_message = [](const PatternPiece& piece) {
+    return piece.kind == PieceKind::kWord ||
+           (piece.kind == PieceKind::kValue && !piece.text.empty() && trace::IsLetter(piece.text.front()));
+  };
+  return std::ranges::find_if(pieces, is_in_message) - pieces.begin();
+}
+
+// Requires: it is a value. A number is no code beside other values, as in a date, nor if it counts or identifies.
+bool IsCodePiece(const PatternPieces& pieces, std::size_t at, KeptCodes kept) {
+  constexpr std::size_t kWordBytesMax = 24;
+  constexpr std::size_t kDigitsMax = 3;
+  const std::string& text = pieces[at].text;
+  if (text.empty() || text.size() > kWordBytesMax || pieces[at].kind == PieceKind::kTime) return false;
+  const auto is_of_word = [](char c) { return trace::IsLetter(c) || c == '_' || c == '-'; };
+  if (std::ranges::all_of(text, is_of_word)) return kept != KeptCodes::kNone;
+  if (kept != KeptCodes::kAll || text.size() > kDigitsMax || !std::ranges::all_of(text, trace::IsDigit)) return false;
+  if (at < 2 || pieces[at - 1].text == "[") return false;
+  const std::size_t next = at + (at + 1 < pieces.size() && pieces[at + 1].kind == PieceKind::kBlank ? 2 : 1);
+  const std::string behind = next < pieces.size() ? pieces[next].text : "";
+  const bool is_beside_value = (pieces[at - 1].kind == PieceKind::kBlank && pieces[at - 2].is_value()) ||
+                               (next < pieces.size() && pieces[next].is_value());
+  constexpr std::string_view kIdentifiers = " pid port tid thread id fd term epoch index n ";
+  constexpr std::string_view kUnits = " ms us ns s sec seconds b kb mb bytes ";
+  return !is_beside_value && behind != "%" && PlaceInNames(kUnits, behind) == std::string_view::npos &&
+         PlaceInNames(kIdentifiers, pieces[at - 2].text) == std::string_view::npos;
+}
+
+// `text`: that of the pieces.
+TextPatterns PatternsOfPieces(const PatternPieces& pieces, std::string_view text, bool may_want_digits) {
+  const std::span<const PatternPiece> kept = std::span(pieces).first(CountConstantPieces(pieces));
+  const bool is_whole = ReadablePrefix(text).size() == text.size() && kept.size() == pieces.size();
+  TextPatterns patterns{PatternOfPieces(kept)};
+  // With hardly a word of its own, a line of numbers would stand for any short line.
+  if (may_want_digits && std::ranges::count(kept, PieceKind::kWord, &PatternPiece::kind) < 2) {
+    const std::string with_digits = PatternOfPieces(kept, R"(\S*\d\S*)") + (is_whole ? "$" : "");
+    const eval::TextPattern& compiled = eval::TextPattern::Of(with_digits);
+    if (compiled.error().empty() && compiled.OccursIn(text)) patterns.whole = PatternOfPieces(kept, R"(\S*\d\S*)");
+  }
+  patterns.whole += is_whole ? "$" : "";
+  patterns.has_values =
+      !is_whole || std::ranges::any_of(kept, [](const PatternPiece& one) { return one.kind >= PieceKind::kValue; });
+  const auto head = [&](std::size_t last) {
+    return last + 1 < pieces.size() ? PatternOfPieces(std::span(pieces).first(last + 2)) : "";
+  };
+  const std::size_t level = FindLevelPiece(pieces);
+  patterns.of_level = head(level);
+  patterns.of_logger = head(FindLoggerPiece(pieces, level));
+  return patterns;
+}
+
+constexpr const char* kNameInForm = "<name>";
+
+bool IsWordInForm(const std::string& part) { return trace::IsLetter(part.front()); }
+
 }  // namespace
 
 std::string QuotedPattern(std::string_view text) {
@@ -166,28 +231,90 @@ std::string QuotedPattern(std::string_view text) {
 }
 
 TextPatterns PatternOfText(std::string_view text, const std::set<std::string>& label_keys) {
-  const std::string_view read = ReadablePrefix(text);
-  PatternPieces pieces;
-  AddTextPieces(read, label_keys, false, pieces);
-  const std::span<const PatternPiece> kept = std::span(pieces).first(CountConstantPieces(pieces));
-  const bool is_whole = read.size() == text.size() && kept.size() == pieces.size();
-  TextPatterns patterns{PatternOfPieces(kept)};
-  // With hardly a word of its own, a line of numbers would stand for any short line.
-  if (std::ranges::count(kept, PieceKind::kWord, &PatternPiece::kind) < 2) {
-    const std::string with_digits = PatternOfPieces(kept, R"(\S*\d\S*)") + (is_whole ? "$" : "");
-    const eval::TextPattern& compiled = eval::TextPattern::Of(with_digits);
-    if (compiled.error().empty() && compiled.OccursIn(text)) patterns.whole = PatternOfPieces(kept, R"(\S*\d\S*)");
+  return PatternsOfPieces(PiecesOfText(text, label_keys, {}), text, true);
+}
+
+void AddLabelKeys(const std::string& pattern, std::set<std::string>& keys) {
+  for (std::size_t at = pattern.find('='); at != std::string::npos; at = pattern.find('=', at + 1)) {
+    const std::size_t value = pattern.find_first_not_of("\"(?:", at + 1);
+    std::size_t begin = at;
+    while (begin > 0 && trace::IsNameCharacter(pattern[begin - 1]) && (begin < 2 || pattern[begin - 2] != '\\'))
+      --begin;
+    if (value != std::string::npos && trace::IsLetter(pattern[value])) keys.insert(pattern.substr(begin, at - begin));
   }
-  patterns.whole += is_whole ? "$" : "";
-  patterns.has_values =
-      !is_whole || std::ranges::any_of(kept, [](const PatternPiece& one) { return one.kind >= PieceKind::kValue; });
-  const auto head = [&](std::size_t last) {
-    return last + 1 < pieces.size() ? PatternOfPieces(std::span(pieces).first(last + 2)) : "";
+}
+
+std::vector<std::string> CodesOfText(std::string_view text) {
+  const PatternPieces pieces = PiecesOfText(text, {}, {});
+  std::vector<std::string> codes;
+  for (std::size_t i = 0; i < pieces.size(); ++i) {
+    if (pieces[i].kind >= PieceKind::kValue)
+      codes.push_back(IsCodePiece(pieces, i, KeptCodes::kAll) ? pieces[i].text : "");
+  }
+  return codes;
+}
+
+TextPatterns PatternOfTexts(std::span<const std::string_view> texts, const std::set<std::string>& label_keys,
+                            const std::set<std::string>& names, KeptCodes kept) {
+  const PatternPieces first = PiecesOfText(texts.front(), label_keys, names);
+  PatternPieces pieces = first;
+  for (std::size_t i = FindMessagePiece(first); i < first.size(); ++i) {
+    if (first[i].kind >= PieceKind::kValue && IsCodePiece(first, i, kept) && !names.contains(first[i].text))
+      pieces[i].kind = PieceKind::kMark;
+  }
+  for (const std::string_view text : texts.subspan(1)) {
+    const PatternPieces other = PiecesOfText(text, label_keys, names);
+    for (std::size_t i = 0; i < first.size(); ++i) {
+      if (i >= other.size() || other[i].text != first[i].text) pieces[i] = first[i];
+    }
+  }
+  // Some of the names may have digits, and others none.
+  const auto is_name = [&](const PatternPiece& piece) {
+    return piece.kind == PieceKind::kValue && (piece.text.empty() || names.contains(piece.text));
   };
-  const std::size_t level = FindLevelPiece(pieces);
-  patterns.of_level = head(level);
-  patterns.of_logger = head(FindLoggerPiece(pieces, level));
-  return patterns;
+  return PatternsOfPieces(pieces, texts.front(), std::ranges::none_of(first, is_name));
+}
+
+MessageForm FormOfMessage(std::string_view text, const std::set<std::string>& names) {
+  const PatternPieces pieces = PiecesOfText(text, {}, names);
+  MessageForm form;
+  for (const PatternPiece& piece : std::span(pieces).subspan(FindMessagePiece(pieces))) {
+    if (piece.kind == PieceKind::kBlank) continue;
+    const bool is_value = piece.kind >= PieceKind::kValue;
+    const bool has_digit = piece.text.empty() || std::ranges::any_of(piece.text, trace::IsDigit);
+    if (is_value && names.contains(piece.text)) {
+      form.emplace_back(kNameInForm);
+    } else if (is_value && has_digit) {
+      form.emplace_back(std::ranges::any_of(piece.text, trace::IsLetter) ? "<value>" : "<number>");
+    } else {
+      form.push_back(trace::LowerCase(piece.text));
+    }
+  }
+  return form;
+}
+
+bool HasFormOfStep(const MessageForm& line, const MessageForm& step) {
+  constexpr std::size_t kOtherWordsMax = 2;
+  constexpr std::size_t kPartsPerOtherWord = 4;
+  const auto name = static_cast<std::size_t>(std::ranges::find(step, kNameInForm) - step.begin());
+  if (name == step.size() || name >= line.size() || line[name] != kNameInForm) return false;
+  // More than any limit if they differ in anything but words. A name with several parts looks like any value.
+  const auto count_other_words = [&](std::size_t size) {
+    std::size_t count = 0;
+    for (std::size_t i = 0; i < size; ++i) {
+      const bool are_values =
+          line[i].starts_with('<') && step[i].starts_with('<') && (line[i] == kNameInForm || step[i] == kNameInForm);
+      if (line[i] != step[i] && !are_values)
+        count += IsWordInForm(line[i]) && IsWordInForm(step[i]) ? 1 : kOtherWordsMax + 1;
+    }
+    return count;
+  };
+  // "Client ann left" begins like "Client bob came", and "stopped: web" like "exited: web".
+  const auto word_count = std::ranges::count_if(std::span(step).first(name), IsWordInForm);
+  const bool has_verb_and_mark = word_count == 1 && name > 1;
+  if (word_count > 0 && count_other_words(name) <= (has_verb_and_mark ? 1U : 0U)) return true;
+  const std::size_t other_count = line.size() == step.size() ? count_other_words(step.size()) : SIZE_MAX;
+  return other_count <= kOtherWordsMax && other_count * kPartsPerOtherWord <= step.size() - 1;
 }
 
 bool IsLevelField(std::string_view name) {

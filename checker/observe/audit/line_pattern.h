@@ -6,9 +6,12 @@
 // those of trace/value/line_template.h.
 #pragma once
 
+#include <cstdint>
 #include <set>
+#include <span>
 #include <string>
 #include <string_view>
+#include <vector>
 
 namespace kelpie::observe {
 
@@ -22,6 +25,24 @@ struct TextPatterns {
 
 // `label_keys`: the keys of pairs whose words are no values, besides those of a level and a message.
 [[nodiscard]] TextPatterns PatternOfText(std::string_view text, const std::set<std::string>& label_keys);
+// Adds the keys whose words a pattern names, as in "op=get".
+void AddLabelKeys(const std::string& pattern, std::set<std::string>& keys);
+
+// A code is a value that may say what happened: a word in a pair or in quotes, or a small number such as a status.
+// One for each value of the text; empty for a value that is no code.
+[[nodiscard]] std::vector<std::string> CodesOfText(std::string_view text);
+enum class KeptCodes : std::uint8_t { kNone, kWords, kAll };
+// For texts of one kind, of which there is at least one. `names` are values too, and a code that all have stays.
+[[nodiscard]] TextPatterns PatternOfTexts(std::span<const std::string_view> texts,
+                                          const std::set<std::string>& label_keys, const std::set<std::string>& names,
+                                          KeptCodes kept);
+
+// The message of a line, with a mark for each of its names, numbers and other values.
+using MessageForm = std::vector<std::string>;
+[[nodiscard]] MessageForm FormOfMessage(std::string_view text, const std::set<std::string>& names);
+// Whether the line has a name where the step has one, and begins like the step or differs from it in few words.
+[[nodiscard]] bool HasFormOfStep(const MessageForm& line, const MessageForm& step);
+
 // It matches the text wherever that occurs.
 [[nodiscard]] std::string QuotedPattern(std::string_view text);
 

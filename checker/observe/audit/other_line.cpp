@@ -12,7 +12,7 @@ eval::EvalError OtherLine::AsError(const tla::Span& declaration) const {
 BadInput OtherLineError() {
   return {.code = "other-line",
           .message = std::string(kOtherLineMessage),
-          .hint = "give such lines a rule, or paste the IgnoredLines that `kelpie check` prints on the terminal"};
+          .hint = "give such lines a rule, or describe them in IgnoredLines if they are no steps"};
 }
 
 }  // namespace kelpie::observe

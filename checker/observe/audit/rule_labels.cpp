@@ -4,9 +4,11 @@
 #include <map>
 #include <utility>
 
+#include "checker/eval/modules/text_pattern.h"
 #include "checker/observe/audit/line_pattern.h"
 #include "checker/value/value_order.h"
 #include "tla/resolve/expr_parts.h"
+#include "trace/value/line_template.h"
 #include "trace/value/text.h"
 
 namespace kelpie::observe {
@@ -82,26 +84,21 @@ std::string ExpressionOfPath(const FieldPath& path) {
 
 std::string LastNameOf(const FieldPath& path) { return path.names.empty() ? "" : TextOfScalar(path.names.back()); }
 
-void AddLabelKeys(const std::string& pattern, std::set<std::string>& keys) {
-  for (std::size_t at = pattern.find('='); at != std::string::npos; at = pattern.find('=', at + 1)) {
-    const std::size_t value = pattern.find_first_not_of("\"(?:", at + 1);
-    std::size_t begin = at;
-    while (begin > 0 && trace::IsNameCharacter(pattern[begin - 1]) && (begin < 2 || pattern[begin - 2] != '\\'))
-      --begin;
-    if (value != std::string::npos && trace::IsLetter(pattern[value])) keys.insert(pattern.substr(begin, at - begin));
-  }
-}
-
 bool IsSpanInside(const tla::Span& part, const tla::Span& whole) {
   return part.is_known() && part.file == whole.file && tla::Cover(part, whole) == whole;
 }
 
-// The first part of the expression that is written in the rule. Unknown if there is none.
-tla::Span FindPartInRule(const Program& module, ExprId id, const tla::Span& rule) {
+// The first part of the expression that is written in the rule, or the first such string. Unknown if there is none.
+tla::Span FindPartInRule(const Program& module, ExprId id, const tla::Span& rule, bool wants_string) {
   const resolve::Expr& e = module.expr(id);
-  if (IsSpanInside(e.span, rule)) return e.span;
+  if (IsSpanInside(e.span, rule) && (!wants_string || e.kind == resolve::ExprKind::kString)) return e.span;
   tla::Span found;
-  resolve::ForEachPart(e, [&](ExprId part) { found = found.is_known() ? found : FindPartInRule(module, part, rule); });
+  const auto visit = [&](ExprId part) {
+    found = found.is_known() ? found : FindPartInRule(module, part, rule, wants_string);
+  };
+  resolve::ForEachPart(e, visit);
+  if (wants_string && e.kind == resolve::ExprKind::kApply && !module.spec->definition(e.definition).is_recursive)
+    visit(module.Body(e.definition));
   return found;
 }
 
@@ -119,6 +116,7 @@ RuleLabels::RuleLabels(const MappingFormula& formula, MappedStates& states, Even
                        Vocabulary vocabulary)
     : formula_(formula), states_(states), conversion_(conversion), vocabulary_(std::move(vocabulary)) {
   for (std::size_t rule = 0; rule < formula.rules.size(); ++rule) {
+    captures_.emplace_back();
     for (Branch& branch : BranchesOf(formula.rules[rule].node)) branches_.emplace_back(std::move(branch)).rule = rule;
   }
   ChooseMainLabels();
@@ -157,6 +155,10 @@ std::optional<RuleLabels::Label> RuleLabels::LabelOf(const MappingFormula::Node&
 RuleLabels::Branch RuleLabels::BranchOfLeaf(Index index) {
   const MappingFormula::Node& node = formula_.nodes[index];
   Branch branch;
+  const FormulaStrings found(states_, node.expr);
+  for (const FormulaStrings::Search& search : found.searches()) {
+    if (search.has_groups) captures_.back().insert({ExpressionOfPath(*search.field), search.pattern});
+  }
   if (node.kind == MappingFormula::Kind::kCondition) {
     branch.conditions = {index};
     for (const FieldPath& field : node.uses->fields) tested_fields_.emplace(ExpressionOfPath(field), &field);
@@ -166,7 +168,6 @@ RuleLabels::Branch RuleLabels::BranchOfLeaf(Index index) {
     }
   }
   for (const FieldPath& field : node.uses->fields) branch.fields.push_back(&field);
-  const FormulaStrings found(states_, node.expr);
   for (const FormulaStrings::Search& search : found.searches()) {
     std::erase_if(branch.fields, [&](const FieldPath* field) { return field->Text() == search.field->Text(); });
     if (search.has_groups && !WordsOfPattern(search.pattern).empty())
@@ -287,7 +288,10 @@ Resemblance RuleLabels::MissOf(const Branch& branch, const eval::State& frame, s
   if (first == branch.conditions.end()) return miss;
   // The body of an operator such as Says(pattern) is the same for all rules, and its argument is not.
   const ExprId condition = formula_.nodes[*first].expr;
-  const tla::Span own = FindPartInRule(states_.module(), condition, miss.rule);
+  // Nor does `m # <<>>` show the pattern.
+  const bool hides_pattern = labels_.contains(*first) && labels_.at(*first).is_search &&
+                             IsBuiltin(states_.module().expr(condition), resolve::Builtin::kNotEqual);
+  const tla::Span own = FindPartInRule(states_.module(), condition, miss.rule, hides_pattern);
   miss.condition = own.is_known() ? own : states_.module().expr(condition).span;
   return miss;
 }
@@ -358,6 +362,32 @@ Resemblance RuleLabels::Resemble(const eval::State& frame, const LineFields& fie
     return miss;
   }
   return {};
+}
+
+std::set<std::string> RuleLabels::NamesIn(const LineFields& fields, std::size_t rule) const {
+  std::set<std::string> names;
+  const auto add = [&](std::string_view value, const std::string& pattern) {
+    if (value.find(' ') != std::string_view::npos) return;
+    for (const trace::LineToken& token : trace::TokensOf(value)) {
+      // A word of the pattern itself is one of its alternatives.
+      if (token.text.size() > 1 && std::ranges::any_of(token.text, trace::IsLetter) &&
+          pattern.find(token.text) == std::string::npos)
+        names.emplace(token.text);
+    }
+  };
+  for (const LineTest& capture : captures_[rule]) {
+    const LineField* const field = fields.Find(capture.field);
+    const eval::TextPattern& pattern = eval::TextPattern::Of(capture.pattern);
+    if (field == nullptr || !pattern.error().empty()) continue;
+    for (const std::string_view group : pattern.Captures(field->text)) add(group, capture.pattern);
+  }
+  for (const Branch& branch : branches_) {
+    for (std::size_t i = 0; branch.rule == rule && i < branch.fields.size(); ++i) {
+      const LineField* const field = fields.Find(ExpressionOfPath(*branch.fields[i]));
+      if (field != nullptr && field->is_string) add(field->text, "");
+    }
+  }
+  return names;
 }
 
 std::vector<Resemblance> RuleLabels::Misses(const eval::State& frame) {

@@ -38,6 +38,8 @@ class RuleLabels {
   // The fields that tell the kind of the line.
   [[nodiscard]] std::vector<std::string> SelectingFields(const eval::State& frame, const LineFields& fields);
   [[nodiscard]] Resemblance Resemble(const eval::State& frame, const LineFields& fields);
+  // The words that the rule reads as values from a line which it takes.
+  [[nodiscard]] std::set<std::string> NamesIn(const LineFields& fields, std::size_t rule) const;
   // For each rule, a condition that keeps the line from it.
   [[nodiscard]] std::vector<Resemblance> Misses(const eval::State& frame);
 
@@ -82,6 +84,7 @@ class RuleLabels {
   std::vector<std::string> main_fields_;  // of the main labels
   std::map<std::string, const FieldPath*> tested_fields_;
   std::set<std::string> label_keys_;
+  std::vector<std::set<LineTest>> captures_;  // by rule
 };
 
 }  // namespace kelpie::observe

@@ -6,6 +6,7 @@
 #include <utility>
 
 #include "checker/observe/audit/field_reads.h"
+#include "checker/observe/audit/line_pattern.h"
 #include "trace/value/text.h"
 
 namespace kelpie::observe {
@@ -39,7 +40,8 @@ std::vector<KindEntry> JoinEntries(std::vector<KindEntry> entries) {
   std::vector<KindEntry> joined;
   std::map<std::pair<LineTests, std::string>, std::size_t> places;
   for (KindEntry& entry : entries) {
-    const auto [place, is_new] = places.try_emplace({entry.tests, entry.resemblance.reason}, joined.size());
+    const auto [place, is_new] = places.try_emplace(
+        {entry.tests.empty() ? entry.first->tests : entry.tests, entry.resemblance.reason}, joined.size());
     if (is_new) {
       joined.push_back(std::move(entry));
     } else {
@@ -100,6 +102,85 @@ bool WidenNames(std::vector<KindEntry>& entries, const std::vector<const LineKin
     if (wider != replaced.end()) entry.tests = {wider->second};
   }
   return !replaced.empty();
+}
+
+// A step has the words that its rule has read as fields without an expression.
+std::set<std::string> NamesOfSteps(const UnknownKinds& run) {
+  std::set<std::string> names;
+  for (const auto& [key, step] : run.steps) {
+    for (const LineField& field : step->fields.all) {
+      if (field.expression.empty()) names.insert(field.name);
+    }
+  }
+  return names;
+}
+
+// The sentence that tells the kind. Null: a label does, or several fields.
+const LineField* SentenceOfKind(const LineKind& kind) {
+  const LineField* const field = kind.tests.size() == 1 ? kind.fields.Find(kind.tests.front().field) : nullptr;
+  return field != nullptr && field->text.find_first_of(" \t") != std::string::npos ? field : nullptr;
+}
+
+// The test of entries that differ only in names and codes. Empty if it would not hold for all of them.
+LineTests TestOfSentences(const std::vector<KindEntry*>& entries, const std::set<std::string>& names, KeptCodes kept) {
+  const LineKind& first = *entries.front()->first;
+  std::set<std::string> label_keys;
+  AddLabelKeys(first.tests.front().pattern, label_keys);
+  std::vector<std::string_view> texts;
+  texts.reserve(entries.size());
+  for (const KindEntry* const entry : entries) texts.emplace_back(SentenceOfKind(*entry->first)->text);
+  TextPatterns patterns = PatternOfTexts(texts, label_keys, names, kept);
+  const bool is_literal = !patterns.has_values && !first.tests.front().literal.empty();
+  const LineTest test =
+      is_literal ? first.tests.front() : LineTest{first.tests.front().field, std::move(patterns.whole)};
+  const auto holds = [&](const KindEntry* entry) { return test.Holds(entry->first->fields); };
+  return std::ranges::all_of(entries, holds) ? LineTests{test} : LineTests();
+}
+
+// Makes values of the names that rules have read. Returns the entries with a sentence, by their new tests.
+std::map<LineTests, std::vector<KindEntry*>> GroupSentences(const std::set<std::string>& names,
+                                                            std::vector<KindEntry>& entries) {
+  std::map<LineTests, std::vector<KindEntry*>> groups;
+  for (KindEntry& entry : entries) {
+    LineTests tests =
+        SentenceOfKind(*entry.first) != nullptr ? TestOfSentences({&entry}, names, KeptCodes::kNone) : LineTests();
+    if (tests.empty()) continue;
+    entry.tests = tests;
+    groups[std::move(tests)].push_back(&entry);
+  }
+  return groups;
+}
+
+// A code that has never varied stays in the pattern, so that a run with another one is refused.
+void KeepConstantCodes(const std::vector<KindEntry*>& group, const std::set<std::string>& names,
+                       const std::vector<const LineKind*>& steps) {
+  constexpr std::uint64_t kLinesOfNumberMin = 5;  // in fewer, it may be the same by chance
+  std::uint64_t count = 0;
+  for (const KindEntry* const entry : group) count += entry->count;
+  const LineTests tests =
+      TestOfSentences(group, names, count >= kLinesOfNumberMin ? KeptCodes::kAll : KeptCodes::kWords);
+  if (tests.empty() || FindCovered(tests, steps) != nullptr) return;
+  for (KindEntry* const entry : group) entry->tests = tests;
+}
+
+void SuspectFormsOfSteps(const std::vector<const LineKind*>& steps, const std::set<std::string>& names,
+                         std::vector<KindEntry>& entries) {
+  std::map<MessageForm, const LineKind*> forms;
+  for (const LineKind* const step : steps) {
+    if (const LineField* const sentence = SentenceOfKind(*step))
+      forms.emplace(FormOfMessage(sentence->text, names), step);
+  }
+  for (KindEntry& entry : entries) {
+    const LineField* const sentence = SentenceOfKind(*entry.first);
+    if (sentence == nullptr || !entry.resemblance.reason.empty()) continue;
+    const MessageForm form = FormOfMessage(sentence->text, names);
+    const auto alike = std::ranges::find_if(forms, [&](const auto& one) { return HasFormOfStep(form, one.first); });
+    if (alike == forms.end()) continue;
+    const LineKind& step = *alike->second;
+    entry.resemblance = step.rule < entry.first->misses.size() ? entry.first->misses[step.rule] : Resemblance();
+    entry.resemblance.reason = "it has a name that rules read, and the form of the step at " + PlaceOfKind(step);
+    entry.resemblance.is_weak = true;
+  }
 }
 
 bool IsForDebugging(const LineTest& source) {
@@ -186,7 +267,9 @@ KindList ListKinds(std::span<const UnknownKinds* const> runs) {
   KindList list;
   std::vector<KindEntry> entries;
   std::map<std::string, const LineKind*> steps;
+  std::set<std::string> names;
   for (std::size_t run = 0; run < runs.size(); ++run) {
+    names.merge(NamesOfSteps(*runs[run]));
     std::uint64_t listed_count = 0;
     for (const auto& [key, known] : runs[run]->kinds) {
       entries.push_back(
@@ -201,7 +284,10 @@ KindList ListKinds(std::span<const UnknownKinds* const> runs) {
   for (const auto& [key, step] : steps) kept.push_back(step);
   std::ranges::stable_sort(kept, [](const LineKind* a, const LineKind* b) { return IsEarlierKind(*a, *b); });
   std::ranges::stable_sort(entries, IsEarlierEntry);
+  const std::map<LineTests, std::vector<KindEntry*>> groups = GroupSentences(names, entries);
+  SuspectFormsOfSteps(kept, names, entries);
   SuspectCoveringEntries(kept, entries);
+  for (const auto& [tests, group] : groups) KeepConstantCodes(group, names, kept);
   for (KindEntry& entry : entries) {
     if (!entry.resemblance.reason.empty()) kept.push_back(entry.first);
     (entry.resemblance.reason.empty() ? list.others : list.probable).push_back(std::move(entry));

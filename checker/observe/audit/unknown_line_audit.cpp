@@ -1,6 +1,7 @@
 #include "checker/observe/audit/unknown_line_audit.h"
 
 #include <algorithm>
+#include <string_view>
 #include <utility>
 
 #include "checker/observe/mapping/mapped_entities.h"
@@ -22,6 +23,31 @@ std::string SampleOfLine(const LineFields& fields) {
                                                           : field.text;
   }
   return sample.empty() ? "a line without fields" : sample;
+}
+
+// The codes at the end of a LineKind::Key.
+std::vector<std::string_view> CodesOfKey(std::string_view key) {
+  std::vector<std::string_view> codes;
+  for (std::size_t begin = key.rfind('\0') + 1; begin < key.size(); begin += codes.back().size() + 1)
+    codes.push_back(key.substr(begin, key.find(',', begin) - begin));
+  return codes;
+}
+
+// A line of that kind, unless this one is the first to show that one of its codes varies. May be null.
+std::shared_ptr<const LineKind> FindEqualKind(const std::map<std::string, std::shared_ptr<const LineKind>>& described,
+                                              const std::string& key) {
+  if (const auto known = described.find(key); known != described.end()) return known->second;
+  const std::string prefix = key.substr(0, key.rfind('\0') + 1);
+  const auto first = described.lower_bound(prefix);
+  if (first == described.end() || !first->first.starts_with(prefix)) return nullptr;
+  std::vector<std::string_view> constant = CodesOfKey(first->first);
+  for (auto other = first; other != described.end() && other->first.starts_with(prefix); ++other) {
+    const std::vector<std::string_view> codes = CodesOfKey(other->first);
+    for (std::size_t i = 0; i < constant.size(); ++i)
+      constant[i] = i < codes.size() && codes[i] == constant[i] ? codes[i] : "";
+  }
+  const auto is_kept = [](std::string_view code, std::string_view own) { return code.empty() || code == own; };
+  return std::ranges::equal(constant, CodesOfKey(key), is_kept) ? first->second : nullptr;
 }
 
 }  // namespace
@@ -52,15 +78,21 @@ void UnknownLineAudit::NoteStep(const Line& line, std::size_t rule) {
   if (found_.steps.size() >= UnknownKinds::kKindsMax) return;
   LineKind kind = KindOf(line);
   kind.rule = rule;
-  const auto [known, is_new] = found_.steps.try_emplace(kind.Key());
+  std::string key = kind.Key();
+  key.resize(key.rfind('\0'));
+  // Half of the table is kept for further kinds, whatever their names.
+  for (const std::string& name : Labels().NamesIn(kind.fields, rule)) {
+    kind.fields.all.push_back({.name = name});
+    if (found_.steps.size() < UnknownKinds::kKindsMax / 2) key += " " + name;
+  }
+  const auto [known, is_new] = found_.steps.try_emplace(std::move(key));
   if (is_new) known->second = std::make_shared<const LineKind>(std::move(kind));
 }
 
 template <typename Complete>
 void UnknownLineAudit::Remember(LineKind kind, const Complete& complete) {
   std::string key = kind.Key();
-  const auto known = described_.find(key);
-  last_ = known != described_.end() ? known->second : nullptr;
+  last_ = FindEqualKind(described_, key);
   // The last places are kept for probable steps.
   const std::size_t size_max = UnknownKinds::kKindsMax * (kind.resemblance.reason.empty() ? 9 : 10) / 10;
   if (last_ || described_.size() >= size_max) return;

@@ -113,6 +113,7 @@ std::pair<std::string, std::string> BeginIgnoredLines(const UnknownLines& run) {
 std::string IgnoredLinesText(const observe::KindList& list, const UnknownLines& run) {
   const MatchesAccess matches = FindMatchesAccess(run);
   auto [text, indent] = BeginIgnoredLines(run);
+  if (text != "IgnoredLines ==\n" && !list.conditions.empty()) text += indent + "\\* New:\n";
   bool has_pattern = false;
   const auto disjunct = [&](const std::vector<observe::LineTest>& tests) {
     const auto text_of = [&](const observe::LineTest& test) { return test.Text(matches.name); };
@@ -127,7 +128,7 @@ std::string IgnoredLinesText(const observe::KindList& list, const UnknownLines& 
   for (const observe::KindList::Entry& entry : list.probable) {
     if (entry.first->tests.empty()) continue;
     const char* const end = entry.tests.empty() ? "   \\* it would also hide any faulty step of this kind\n" : "\n";
-    const std::string line = indent + "\\* " + disjunct(entry.first->tests) + end;
+    const std::string line = indent + "\\* " + disjunct(entry.tests.empty() ? entry.first->tests : entry.tests) + end;
     if (std::ranges::count(undecided, line) == 0) undecided.push_back(line);
   }
   if (list.conditions.empty() && undecided.empty()) return "";
@@ -148,7 +149,8 @@ std::string KindListText(const RunsOfMapping& runs) {
     WriteKindEntries(list.probable, runs, out);
   }
   if (!list.others.empty()) {
-    out += "\nLines that resemble no step, " + LinesOfKinds(list.others) + ":\n";
+    out += "\nOther lines, " + LinesOfKinds(list.others) +
+           ". Read them, because a step in new words looks like any of these:\n";
     WriteKindEntries(list.others, runs, out);
   }
   if (list.unlisted_count > 0)

@@ -37,7 +37,7 @@ class Refusal(PastingTest):
         self.use(BY_OP)
         self.write({"a": "op=ping\n" + GOOD + "op=ping\n", "b": GOOD + "op=ping\nop=flush n=3\n", "c": GOOD})
         out = self.check(3, "a", "b", "c", *CHECK)
-        self.assertRegex(out, r"4 lines of 2 kinds:\n +3  a:1  op=ping\n +1  b:4  op=flush n=3\n")
+        self.assertRegex(out, r"4 lines of 2 kinds\..*\n +3  a:1  op=ping\n +1  b:4  op=flush n=3\n")
         self.assertEqual(printed_declaration(out),
                          'IgnoredLines ==\n  \\/ event.op = "ping"\n  \\/ event.op = "flush"\n')
 
@@ -62,11 +62,12 @@ class Refusal(PastingTest):
         self.check(0, "log", *CHECK)
 
     def test_any_text_gets_a_pattern_that_fits_it(self):
-        texts = ['a "quoted\\" (text) [1]* ^$ |?', "\x1b[31mred\x1b[0m alert", "tab\tand  blanks 7 ", "größe 3 überschritten",
-                 "缓存已满 42", "12345", "=====", "gc \u202e done", "##[warning]disk", "long " + "word, " * 900,
-                 'state {"a": [1, 2]} k="x y" z=', "(* not a comment *) \\* nor this"]
+        texts = ['a "quoted\\" (text) [1]* ^$ |?', "\x1b[31mred\x1b[0m alert", "tab\tand  blanks 7 ",
+                 "größe 3 überschritten", "缓存已满 42", "12345", "=====", "gc \u202e done", "##[warning]disk",
+                 "long " + "word, " * 900, 'state {"a": [1, 2]} k="x y" z=', "(* not a comment *) \\* nor this"]
         log = "".join(text + "\n" + GOOD for text in texts).encode() + json_lines(
-            [{"msg": "two\nlines 1"}, {"a-b": "x"}, {"IF": "y"}, {"op": -1}, {"op": True}, {"data": {"type": "z"}}]).encode()
+            [{"msg": "two\nlines 1"}, {"a-b": "x"}, {"IF": "y"}, {"op": -1}, {"op": True},
+             {"data": {"type": "z"}}, {"ids": [1]}]).encode()
         self.use(BY_OP)
         self.write({"log": log})
         out = self.check(3, "log", *CHECK)
@@ -85,7 +86,8 @@ class Refusal(PastingTest):
                                        for one in others)
             self.use(rules, "Lock, Kelpie")
             self.write({"a": log(("WARN", "app.lock", "slow"), ("WARN", "app.lock", "busy"), ("INFO", "app.db", "up"),
-                                 ("INFO", "app.db", "down"), ("INFO", "app.lock", "ready"), ("INFO", "app.lock", "idle")),
+                                 ("INFO", "app.db", "down"), ("INFO", "app.lock", "ready"),
+                                 ("INFO", "app.lock", "idle")),
                         "rare": log(("WARN", "app.web", "odd"), ("INFO", "app.db", "full")),
                         "new": log(("INFO", "app.lock", "stolen"))})
             self.paste(self.check(3, "a", *CHECK))
@@ -98,6 +100,34 @@ class Refusal(PastingTest):
         self.assertIn("6 lines of 1 kind", self.check(3, "log", *CHECK))
         self.write({"log": GOOD + "".join(f"the job {verb} today\n" for verb in "ran slept woke ate hid left".split())})
         self.assertIn("6 lines of 6 kinds", self.check(3, "log", *CHECK))
+
+    def test_a_code_that_never_varied_stays_and_a_name_of_a_step_does_not(self):
+        def log(who="ann", status=0, state="alive"):
+            return "".join(f"10:00:00 INFO {text}\n" for i in range(6) for text in (
+                f"lock acquired by {who}", f"greeted {who} with ({i}, {status})", f"probe says state={state} try={i}",
+                f"lock released by {who}"))
+        self.use(BY_WORDS, "Lock, Kelpie")
+        self.write({"a": log(), "b": log(who="bob"), "status": log(status=5), "state": log(state="dead")})
+        self.paste(self.check(3, "a", *CHECK))
+        self.check(0, "a", "b", *CHECK)
+        self.assertIn("(0, 5)", self.check(3, "status", *CHECK))
+        self.assertIn("state=dead", self.check(3, "state", *CHECK))
+
+    def test_a_line_with_the_form_and_the_name_of_a_step_is_not_covered(self):
+        for form, other in (("Client WHO OP.", "Client ann kicked by the owner."), ("OP: WHO (1)", "stopped: ann now"),
+                            ("event op=OP proc=WHO", "event op=killed proc=ann"),
+                            ("process WHO got 'OP'", "process ann got 'ping'"),
+                            ("Sending OP to WHO (d0, q1)", "Handing over to ann (d0, q0)")):
+            rules = "Mapping ==\n"
+            for op in ("Acquire", "Release"):
+                pattern = re.split(r" \(|\.", form)[0].replace("OP", op).replace("WHO", "([a-z]+)")
+                rules += f'  \\/ LET m == Captures(event.text, "{pattern}") IN m # <<>> /\\ {op}(m[1])\n'
+            steps = [form.replace("OP", op).replace("WHO", "ann") for op in ("Acquire", "Release")]
+            self.use(rules, "Lock, Kelpie")
+            self.write({"log": "".join(f"10:00:00 INFO {text}\n" for text in (*steps, other, "said hello to ann"))})
+            with self.subTest(form=form):
+                self.paste(self.check(3, "log", *CHECK))
+                self.assertRegex(self.check(3, "log", *CHECK), r"(?s)1 such line.*Probable.*false there: .*\[a-z\]")
 
     def test_many_kinds(self):
         words = ["".join("bcdfghjklm"[int(digit)] for digit in str(i)) for i in range(100, 700)]
@@ -113,7 +143,7 @@ class Refusal(PastingTest):
         self.write({"log": "op=ping\nop=Acquire who=ann\nop=acquire who=ann\nop=release who=ann from=1 to=2\n"})
         out = self.check(3, "log", *CHECK)
         self.assertRegex(out, r'(?s)Probable steps.*op=Acquire.*M.tla:6.*false there: event.op = "acquire"\n'
-                              r".*op=release.*M.tla:7.*false there: event.from = event.to\n.*resemble no step.*op=ping")
+                              r".*op=release.*M.tla:7.*false there: event.from = event.to\n.*Other lines.*op=ping")
 
     def test_the_false_condition_is_shown_as_the_rule_has_it(self):
         self.use("Says(words) == Matches(event.text, words)\n" + BY_WORDS.replace("Matches(event.text, ", "Says("),
