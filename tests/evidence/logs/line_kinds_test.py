@@ -8,6 +8,8 @@ from log_fixture import BAD, GOOD, LogTest, lines, otlp_record
 
 STAMPED = "2026-03-01 10:00:00,000 INFO op=OP who=WHO"
 FAILED = "2026-03-01 10:00:00,000 ERROR request failed\n"
+DECLARED = 'IgnoredLines == Matches(event.text, "(ERROR request failed|INFO up)$|^(╭─ )?Traceback")\n'
+OPEN = '\nOtherLines == "ignored"\n'
 QUOTE = "no answer to op=release who=bob"
 TRACES = [
     f'Traceback (most recent call last):\n\n> File "a.py", line 9, in <module>\n    send(op="release", who="bob")\n'
@@ -30,19 +32,24 @@ def around(text, events=GOOD, form=STAMPED):
 
 
 class ContinuedLines(LogTest):
+    def setUp(self):
+        super().setUp()
+        self.write(mapping(LOCK_RULES + DECLARED, extends="Lock, Kelpie"))
+
     def test_a_trace_is_no_step_and_no_doubt(self):
         for rules in (LOCK_RULES, TEXT_RULES):
-            self.write(mapping(rules, extends="Lock, Kelpie"))
+            self.write(mapping(rules + DECLARED, extends="Lock, Kelpie"))
             for trace in TRACES:
-                self.expect(0, around(FAILED + trace), "checked 4 events", "text that continues a record")
+                self.expect(0, around(FAILED + trace), "checked 4 events", "text that continues a record",
+                            options=["--show-ignored"])
                 self.expect(1, around(FAILED + trace, BAD), '"cy"')
 
     def test_the_stack_of_a_goroutine(self):
         stack = ("goroutine 1 [running]:\nruntime/debug.Stack()\n\t/go/src/runtime/debug/stack.go:24 +0x65\n"
                  "main.(*Lock).Release({0x4f4c00, 0x9}, ...)\n\t/srv/main.go:39 +0x210\n"
                  "created by main.main\n\t/srv/main.go:11 +0xac\n")
-        self.write(mapping(LOCK_RULES + 'OtherLines == "error"\n'))
-        self.expect(0, around(stack), "checked 4 events", "7 lines with text that continues a record")
+        self.expect(0, around(stack), "checked 4 events", "7 lines with text that continues a record",
+                    options=["--show-ignored"])
         self.expect(3, around(stack + "something else\n"), "a.log:11")
 
     def test_behind_the_prefix_of_a_collector(self):
@@ -54,15 +61,16 @@ class ContinuedLines(LogTest):
     def test_a_line_that_no_frame_explains_is_a_doubt(self):
         for text in ("  then op=acquire who=cy\n", "LockError: op=acquire who=cy\n",
                      '  File "a.py", line 9, in f\n    op=acquire who=cy\n'):
-            self.write(mapping())
+            self.write(mapping(LOCK_RULES + DECLARED, extends="Lock, Kelpie"))
             self.expect(2, around(FAILED + text), "[continued-line]", "IgnoredLines")
-            self.write(mapping(LOCK_RULES + 'IgnoredLines == Matches(event.text, "^( |Lock)")', extends="Lock, Kelpie"))
+            self.write(mapping(LOCK_RULES + DECLARED + '  \\/ Matches(event.text, "^( |Lock)")',
+                               extends="Lock, Kelpie"))
             self.expect(0, around(FAILED + text))
 
     def test_a_step_without_the_prefix_is_a_doubt(self):
         for text in ("op=release who=bob\n", "sent op=release who=bob\n"):
             self.expect(2, lines(STAMPED, GOOD[:3]) + text, "[continued-line]", "a.log:4", "checked 4 events")
-            self.expect(1, around(text), "[continued-line]")
+            self.expect(2, around(text), "[continued-line]", "may explain the rejection")
             self.expect(2, around(FAILED + text), "[continued-line]")
 
     def test_a_program_may_print_all_its_steps(self):
@@ -71,24 +79,24 @@ class ContinuedLines(LogTest):
             self.expect(1, "10:00:00 INFO up\n" + lines(form, BAD))
 
     def test_a_rule_may_take_an_exception(self):
-        self.write(mapping(LOCK_RULES + '  \\/ Matches(event.text, "^TimeoutError") /\\ Release("bob")',
+        self.write(mapping(LOCK_RULES + '  \\/ Matches(event.text, "^TimeoutError") /\\ Release("bob")\n' + DECLARED,
                            extends="Lock, Kelpie"))
         self.expect(0, lines(STAMPED, GOOD[:3]) + FAILED + TRACES[0], "checked 4 events")
 
     def test_log_fields_need_not_fit_a_trace(self):
-        self.write(mapping(extends="Lock, Kelpie", log_fields='[node |-> LineFile, clock_error |-> 0, '
+        self.write(mapping(LOCK_RULES + DECLARED, extends="Lock, Kelpie",
+                           log_fields='[node |-> LineFile, clock_error |-> 0, '
                            'time |-> Captures(event.text, "^([^ ]+ [^ ]+)")[1]]'))
         self.expect(0, {"a.log": lines(STAMPED, GOOD[:2]) + FAILED + TRACES[0],
                         "b.log": lines(STAMPED.replace(":00,", ":01,"), GOOD[2:])})
 
     def test_continued_lines_need_no_declaration(self):
-        closed = LOCK_RULES + 'OtherLines == "error"\nIgnoredLines == Matches(event.text, "ERROR")'
-        self.write(mapping(closed, extends="Lock, Kelpie"))
         self.expect(0, around(FAILED + TRACES[4]))
         self.expect(0, around(FAILED + TRACES[2]))
         self.expect(3, around(FAILED + "lock stolen\n"), "a.log:5: error[other-line]")
 
     def test_an_error_field_may_quote_a_step(self):
+        self.write(mapping(LOCK_RULES + OPEN))
         form = '{"op": "OP", "who": "WHO"}'
         self.expect(0, around(json.dumps({"msg": "failed", "error": QUOTE}) + "\n", form=form))
         self.expect(2, around(json.dumps({"msg": QUOTE}) + "\n", form=form), "[similar-line]")
@@ -128,12 +136,14 @@ class Reading(LogTest):
             self.expect(1, lines(form, BAD), "a.log:4")
 
     def test_a_printed_object(self):
+        self.write(mapping(LOCK_RULES + 'IgnoredLines == Matches(event.text, "^[{}]$|id")', extends="Lock, Kelpie"))
         text = lines('{"op": "OP", "who": "WHO"}', BAD[:3]) + '{\n  "id": 4\n}\n'
         text += json_lines([{"op": "acquire", "who": "cy"}])
         self.expect(1, text, "a.log:7")
         self.expect(1, json_lines({"log": line, "stream": "stdout"} for line in text.splitlines(True)), "a.log:7")
 
     def test_a_trace_inside_a_quoted_value(self):
+        self.write(mapping(LOCK_RULES + OPEN))
         text = 'level=error exception="Traceback:\n  File \\"a.py\\", line 9, in f\n'
         text += '    send(op=release, who=bob)\nKeyError: 4"\n'
         self.expect(2, around(text, form="op=OP who=WHO"), "checked 4 events", "[damaged-line]")
@@ -153,14 +163,14 @@ class Reading(LogTest):
             declared = text.replace("LEVEL", "DEBUG") * 30
             form = "10:00:00 INFO op=OP who=WHO"
             self.expect(0, around(declared, form=form))
-            self.expect(2, around(declared + text.replace("LEVEL", "INFO"), form=form), code)
+            self.expect(3, around(declared + text.replace("LEVEL", "INFO"), form=form), code, "it is damaged")
 
 
 class Audit(LogTest):
     COUNTED = "".join(f"10:00:00 INFO {op} by {who} n={3 if who == 'cy' else 1} op={op} who={who}\n" for op, who in BAD)
 
     def use(self, rules, **options):
-        self.write(mapping(rules, extends="Lock, Kelpie, Naturals, IOUtils", **options))
+        self.write(mapping(rules + OPEN, extends="Lock, Kelpie, Naturals, IOUtils", **options))
 
     def test_a_false_test_does_not_drop_the_line(self):
         rules = LOCK_RULES.replace("Acquire(event.who)", "Acquire(event.who) /\\ event.n <= 1")
@@ -188,7 +198,8 @@ class Audit(LogTest):
         self.use(LOCK_RULES + '  \\/ "who" \\in DOMAIN event /\\ holder\' = event.now')
         self.expect(2, json_lines({"op": op, "who": who, "now": "dan"} for op, who in GOOD),
                     "held for none of its lines", "[unused-rule]")
-        self.expect(0, json_lines({"op": op, "who": who, "now": who} for op, who in GOOD))
+        self.expect(0, json_lines({"op": op, "who": who, "now": who if op == "acquire" else "nobody"}
+                                  for op, who in GOOD))
 
     def test_captures_hide_no_field(self):
         log = "2026-03-01T10:00:00Z INFO op=acquire who=ann holder=cy\n2026-03-01T10:00:00Z INFO op=release who=ann\n"

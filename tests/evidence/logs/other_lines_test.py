@@ -27,8 +27,8 @@ class OtherLinesTest(EvidenceTest):
         self.assertRegex(self.check(3, *CHECK, *more), f"(?s)  log:{line}  .*{re.escape(text)}")
 
     def test_any_other_line_is_bad_input_wherever_it_stands(self):
-        for line, text in (('{"op": "steal"}', "steal"), ("panic: oh no", "panic: oh no"), ("{}", "{}"),
-                           ('{"msg": null}', "msg"), ("level=warn a=1", "warn")):
+        for line, text in (('{"op": "steal"}', "steal"), ("panic: oh no", "panic: oh no"), ("{}", "without fields"),
+                           ('{"msg": null}', "no field tells its kind"), ("level=warn a=1", "warn")):
             for at in (0, 1, 2):
                 with self.subTest(line=line, at=at):
                     self.use(json_lines(GOOD[:at]) + line + "\n" + json_lines(GOOD[at:]))
@@ -62,7 +62,8 @@ class OtherLinesTest(EvidenceTest):
 
     def test_described_lines_are_ignored(self):
         self.use(json_lines(GOOD + [{"op": "ping"}]) + "  at Main\n",
-                 LOCK_RULES + 'IgnoredLines == event.op = "ping" \\/ Matches(event.text, "^ +at ")', extends="Lock, Kelpie")
+                 LOCK_RULES + 'IgnoredLines == event.op = "ping" \\/ Matches(event.text, "^ +at ")',
+                 extends="Lock, Kelpie")
         result = self.check_json(0, *CHECK, "--strict")
         self.assertEqual((result["events"], result["ignored"]), (2, 2))
 
