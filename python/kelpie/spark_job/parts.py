@@ -97,7 +97,7 @@ def check_part(job: Job, kelpie: Sequence[str], piece_count: int, part: int, rec
         result = move_places(result, INPUT_FOLDER, os.path.join(os.path.dirname(job.logs[-1].name), ""), 0)
     # An entity's error is one cause among the others, which `kelpie report` merges.
     if result["exit"] < 3 or result["checks"][0]["entities"]:
-        if refusal is None and (doubts := [*job.doubts, *stack_trace_doubts(blanked)]):
+        if refusal is None and (doubts := [*job.doubts, *stack_trace_doubts(job, blanked)]):
             shard = (result["checks"][0]["entities"] or {}).get("shard")
             if shard is None:
                 raise JobError(f"the result of part {part + 1} cannot hold the doubt {doubts[0]['code']}; "

@@ -70,8 +70,10 @@ def why_stack_traces_count(job: Job) -> Optional[str]:
     return None
 
 
-def stack_trace_doubts(blanked: collections.Counter[str]) -> list[Any]:
+def stack_trace_doubts(job: Job, blanked: collections.Counter[str]) -> list[Any]:
+    """One check doubts a continued line that a rule would take by its text, and the job cannot ask that."""
+    reads_text = any(re.search(rb'\.text\b|"text"', text) for name, text in job.files.items() if name.endswith(".tla"))
     count = sum(blanked.values())
     message = (f"the job has left out {count} lines of stack traces, the first in this file; no rule takes them, and "
                "they are not counted as ignored")
-    return [make_doubt("continued-line", file, message, count, is_note=True) for file in list(+blanked)[:1]]
+    return [make_doubt("continued-line", file, message, count, is_note=not reads_text) for file in list(+blanked)[:1]]
