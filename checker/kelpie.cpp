@@ -275,7 +275,11 @@ std::vector<report::Warning> WarningsOf(const program::Program& program, bool ch
                                               ": it is checked on all states, which takes time and memory as without "
                                               "SYMMETRY"});
   }
-  if (checks_liveness && program.model->view && !program.liveness.empty()) {
+  // A property that asks whether the search has come to the end of a log is about the states that the VIEW leaves.
+  const auto is_about_log = [&](const program::LivenessProperty& one) {
+    return explore::LookForLog(program).Accepts(one.name);
+  };
+  if (checks_liveness && program.model->view && !std::ranges::all_of(program.liveness, is_about_log)) {
     warnings.push_back(
         {"model-view", "the liveness property " + program.liveness.front().name +
                            " is checked on one state for each value of the VIEW; the result may be wrong "

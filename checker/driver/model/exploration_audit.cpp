@@ -238,6 +238,12 @@ void ExplorationAudit::AddDoubtsOfPass(const report::Exploration& explored) {
              (result.distinct_count == 1 ||
               std::ranges::none_of(result.actions, &explore::ActionCount::generated_count))) {
     doubts_.emplace_back(DoubtKind::kNoBehavior, "no step of the model leaves an initial state");
+    // A Next that only stutters says that the initial state is all there is to check.
+    program::ExprFacts facts(program_);
+    bool only_stutters = std::ranges::any_of(result.actions, &explore::ActionCount::generated_count);
+    for (std::uint32_t slot = 0; only_stutters && slot < program_.spec->variables.size(); ++slot)
+      only_stutters = !MayChangeSlot(program_, facts, program_.next, slot);
+    doubts_.back().is_note = only_stutters && !options_.is_strict;
   } else if (result.lacks_fair_behavior) {
     const bool is_constrained = !model.constraints.empty() || !model.action_constraints.empty();
     doubts_.emplace_back(DoubtKind::kNoFairBehavior, std::string("the specification has no fair behavior") +

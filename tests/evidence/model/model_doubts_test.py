@@ -119,6 +119,8 @@ class Doubts(ModelTest):
             self.assert_doubt("no-behavior", kiln(SAFE + "CONSTRAINT C\n", "C == " + bound))
         self.assert_doubt("no-behavior", kiln(SAFE + "CONSTRAINT C\n", "C == heat > 0"), "--simulate", "2")
         self.assert_doubt("no-behavior", kiln(step="Cool"), "--deadlock", "off")
+        self.assert_doubt("no-behavior", kiln(step="Cool \\/ UNCHANGED vars"))
+        self.assert_advice("no-behavior", kiln("INIT Init NEXT Stay INVARIANT Safe", "Stay == UNCHANGED vars"))
         live = SAFE + "PROPERTY Hot\n"
         self.assert_doubt("no-fair-behavior,untaken-action", kiln(live + "CONSTRAINT C\n", "C == heat < 3"))
         self.assert_doubt("no-fair-behavior,untaken-action",
