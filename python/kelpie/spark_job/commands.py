@@ -80,7 +80,8 @@ def run_lines(job: Job, kelpie: Sequence[str], folder: Path, name: str) -> tuple
     with tempfile.NamedTemporaryFile(prefix="kelpie-lines", dir=folder, delete=False) as out:
         done = subprocess.run([*kelpie, "lines", name, *options, "--json"], cwd=folder, stdin=subprocess.DEVNULL,
                               stdout=out, stderr=subprocess.PIPE)
-    return Path(out.name), " ".join(done.stderr.decode(errors="replace")[-2000:].split()) if done.returncode else None
+    has_read_all = done.returncode in (0, 2)  # the check raises the doubts again
+    return Path(out.name), None if has_read_all else " ".join(done.stderr.decode(errors="replace")[-2000:].split())
 
 
 def read_json_lines(path: Path) -> Iterator[Any]:

@@ -150,7 +150,7 @@ class SparkJob(StagesTest):
                     "spec/Causal.tla": mapping.replace("MODULE M", "MODULE Causal").replace(
                         "<<>>", '[node |-> event.op, order |-> "causal"]'),
                     "spec/Whole.tla": '---- MODULE Whole ----\nEXTENDS Account\nVARIABLE event\n'
-                                      'Mapping == event.op = "fee" /\\ Fee\n====\n',
+                                      'OtherLines == "ignored"\nMapping == event.op = "fee" /\\ Fee\n====\n',
                     "wide.log": LOG.encode("utf-16")})
         self.assert_refused("indented.log:2: .*records of several lines", "indented.log", piece_bytes=2000)
         self.assert_refused("trace.log:301: .*continues the record before it", "trace.log")
