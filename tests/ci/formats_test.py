@@ -182,7 +182,7 @@ class AnnotationTest(FormatTest):
             self.assertEqual([name for name, _, _ in commands], ["error", "notice", "notice"])
             self.assertEqual(commands[1][1]["file"], trace.replace("\n", "\\n"))
             if text.isprintable() and "\\" not in text:
-                self.assertIn(text, commands[0][2])
+                self.assertIn(text.replace("##[", "##\\u005b"), commands[0][2])
 
     def test_annotations_cannot_go_into_json(self):
         self.assert_refused(["check", "runs/good.jsonl", "--json", "--github"], "excludes")
