@@ -30,7 +30,8 @@ class Auxiliary : public CliTest, public ::testing::WithParamInterface<Extension
   Graph Explored(const std::string& spec, const std::string& config) {
     const std::string folder = std::string(kSourceDir) + "/tla/specs/";
     const std::string out = Path(spec + ".json");
-    const VerbRun run = Explore({folder + spec + ".tla", "--config", config, "--dump-graph", "json", "--out", out});
+    const VerbRun run = Explore({folder + spec + ".tla", "--config", config, "--dump-graph", "json", "--out", out,
+                                 "--accept-doubt", "nothing-checked"});
     EXPECT_EQ(run.exit, 0) << run.out << run.err;
     std::ifstream in(out);
     const json dumped = json::parse(in);

@@ -45,7 +45,7 @@ TEST_P(WithoutTheNamedOne, AllHold) {
   const json& expected = model.facts["without_it"];
   EXPECT_EQ(expected["result"], "ok");
   std::vector<std::string> args = {root + model.facts["spec"].get<std::string>(), "--config", Write("Rest.cfg", rest),
-                                   "--json"};
+                                   "--json", "--accept-doubt", "nothing-checked"};
   const bool is_whole = std::getenv("KELPIE_EXPLORE_ALL") != nullptr || expected["states_distinct"] <= kStatesMax;
   if (!is_whole) args.insert(args.end(), {"--max-states", std::to_string(kStatesMax)});
   const json found = Explore(args).json();

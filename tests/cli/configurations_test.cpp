@@ -67,7 +67,9 @@ TEST_P(Configurations, AsTlc) {
   const std::string spec =
       Write("M.tla", "---- MODULE M ----\nEXTENDS Configured\nASSUME PrintT(<<\"shown\", " + row.shown + ">>)\n====\n");
   const std::string config = Write("M.cfg", row.configuration);
-  const VerbRun run = Explore({spec, "--config", config, "--json"});
+  // TLC passes with these doubts.
+  const VerbRun run = Explore({spec, "--config", config, "--json", "--accept-doubt",
+                               "nothing-checked,no-behavior,initial-property,unknown-constant"});
   const nlohmann::json found = run.json();
 
   std::string value;

@@ -25,10 +25,10 @@ TEST_F(ExploreOptionsTest, AClassBesideAModuleIsNotReadAndAWarningSaysSo) {
   EXPECT_TRUE(Explore({spec, "--json"}).json()["diagnostics"].empty());
   Write("Steps.class", "");
   const json result = Explore({spec, "--json"}).json();
-  EXPECT_EQ(result["result"], "ok");
+  EXPECT_EQ(result["result"], "limit");
   ASSERT_EQ(result["diagnostics"].size(), 1U);
   EXPECT_EQ(result["diagnostics"][0]["code"], "module-class");
-  EXPECT_NE(Explore({spec}).err.find("Steps.class is not read"), std::string::npos);
+  EXPECT_NE(Explore({spec}).out.find("Steps.class is not read"), std::string::npos);
 }
 
 // --- --continue

@@ -49,7 +49,8 @@ class ExploreTable : public CliTest, public ::testing::WithParamInterface<Model>
   static void CheckModel(const std::string& name, const json& facts) {
     const std::string root = std::string(kSourceDir) + "/";
     const VerbRun run = Explore(
-        {root + facts["spec"].get<std::string>(), "--config", root + facts["config"].get<std::string>(), "--json"});
+        {root + facts["spec"].get<std::string>(), "--config", root + facts["config"].get<std::string>(), "--json",
+         "--accept-doubt", "nothing-checked,no-behavior"});  // TLC passes with these
     const json ours = run.json();
     const auto deliberate = kDeliberate.find(name);
     const std::string expected =
@@ -171,7 +172,7 @@ TEST_F(ExploreLimits, TakesTheOptionsOfTlc) {
   EXPECT_EQ(run.json()["result"], "deadlock") << run.err;
   EXPECT_EQ(run.err, "-metadir has no meaning here and is ignored\n-cleanup has no meaning here and is ignored\n");
   std::vector<std::string> unchecked = given;
-  unchecked.insert(unchecked.begin(), "-deadlock");
+  unchecked.insert(unchecked.begin(), {"-deadlock", "--accept-doubt", "nothing-checked"});
   EXPECT_EQ(Explore(unchecked).json()["result"], "ok");
   unchecked.insert(unchecked.begin(), {"-simulate", "num=7,file=" + Path("behavior"), "-depth", "5"});
   EXPECT_EQ(Explore(unchecked).json()["behaviors"], 7);
@@ -220,11 +221,12 @@ TEST_F(ExploreLimits, AnAlgorithmBesideVariablesIsOnlyAComment) {
   Write("Below.tla",
         "---- MODULE Below ----\nEXTENDS Store\n" + algorithm + "Init == x = 0\nNext == x = 0 /\\ x' = 1\n====\n");
   Write("Below.cfg", "INIT Init\nNEXT Next\nCHECK_DEADLOCK FALSE\n");
-  const VerbRun extended = Explore({Path("Below.tla")});
+  const VerbRun extended = Explore({Path("Below.tla"), "--accept-doubt", "nothing-checked"});
   EXPECT_EQ(extended.exit, 0) << extended.err;
   Write("Indented.tla",
         "---- MODULE Indented ----\n" + algorithm + "  VARIABLES x\nInit == x = 0\nNext == x = 0 /\\ x' = 1\n====\n");
-  const VerbRun indented = Explore({"--config", Path("Below.cfg"), Path("Indented.tla")});
+  const VerbRun indented =
+      Explore({"--config", Path("Below.cfg"), Path("Indented.tla"), "--accept-doubt", "nothing-checked"});
   EXPECT_EQ(indented.exit, 0) << indented.err;
 }
 
@@ -234,7 +236,7 @@ TEST_F(ExploreLimits, NoInitialStateIsSaid) {
         "Next == UNCHANGED x\nNever == FALSE\n====\n");
   Write("None.cfg", "INIT Init\nNEXT Next\nINVARIANT Never\n");
   const VerbRun none = Explore({Path("None.tla")});
-  EXPECT_EQ(none.exit, 0);
+  EXPECT_EQ(none.exit, 2);
   EXPECT_NE(none.out.find("no state satisfies the initial predicate"), std::string::npos) << none.out;
   Write("None.cfg", "INIT Some\nNEXT Next\n");
   const VerbRun some = Explore({Path("None.tla")});

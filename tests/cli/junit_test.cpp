@@ -243,7 +243,8 @@ TEST_F(JUnitExplore, ALimitAndAnEvaluationErrorAreErrors) {
 
 TEST_F(JUnitExplore, LivenessIsSkippedOrDecided) {
   const std::string cfg = "SPECIFICATION Spec\nPROPERTY Live\nCHECK_DEADLOCK FALSE\n";
-  EXPECT_EQ(Run(cfg, {"--skip-liveness"}, 0), (Expected{{"exploration", "system-out"}, {"PROPERTY Live", "skipped"}}));
+  EXPECT_EQ(Run(cfg, {"--skip-liveness", "--accept-doubt", "nothing-checked"}, 0),
+            (Expected{{"exploration", "system-out"}, {"PROPERTY Live", "skipped"}}));
   EXPECT_EQ(Run(cfg, {}, 1), (Expected{{"exploration", "system-out"}, {"PROPERTY Live", "failure"}}));
   EXPECT_EQ(Run("SPECIFICATION Fair\nPROPERTY Live\nCHECK_DEADLOCK FALSE\n", {}, 0),
             (Expected{{"exploration", "system-out"}, {"PROPERTY Live", "passed"}}));

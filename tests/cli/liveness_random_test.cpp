@@ -226,7 +226,8 @@ TEST_F(LivenessRandom, AgreesWithTheDefinition) {
   for (const std::uint64_t seed : seeds) {
     const Case c(seed);
     const std::string spec = Write("R.tla", c.Spec());
-    const VerbRun run = Explore({spec, "--config", config, "--json", "--max-tableau", "1000"});
+    const VerbRun run = Explore({spec, "--config", config, "--json", "--max-tableau", "1000", "--accept-doubt",
+                                 "no-behavior,no-fair-behavior,initial-property"});
     const nlohmann::json found = run.json();
     if (found["result"] == "limit") {
       ++limit_count;

@@ -57,7 +57,8 @@ TEST_F(Liveness, AgreesWithTlc) {
     const std::string config = Write(
         "M.cfg", "SPECIFICATION " + row.specification + "\nPROPERTY " + row.property + "\nCHECK_DEADLOCK FALSE\n");
     const VerbRun run = Explore(
-        {std::string(kSourceDir) + "/tests/testdata/liveness/" + row.module + ".tla", "--config", config, "--json"});
+        {std::string(kSourceDir) + "/tests/testdata/liveness/" + row.module + ".tla", "--config", config, "--json",
+         "--accept-doubt", "no-fair-behavior,initial-property"});  // TLC passes with these
     const nlohmann::json found = run.json();
     EXPECT_EQ(found["result"], row.result == "refused" ? row.ours : row.result)
         << row.module << " " << row.specification << " " << row.property << "\n"
@@ -108,7 +109,8 @@ TEST_F(Liveness, StutteringForEverIsABehavior) {
 }
 
 TEST_F(Liveness, SkippedIsUndecided) {
-  const VerbRun run = Run(kClock + "Spec == Init /\\ [][Next]_x\nP == <>(x = 2)", "", {"--skip-liveness"});
+  const VerbRun run = Run(kClock + "Spec == Init /\\ [][Next]_x\nP == <>(x = 2)", "",
+                          {"--skip-liveness", "--accept-doubt", "nothing-checked"});
   EXPECT_EQ(run.exit, 0);
   EXPECT_EQ(run.json()["properties_undecided"], nlohmann::json::array({"P"}));
 }
@@ -170,14 +172,15 @@ TEST_F(Liveness, AStepOfAViewArrivesWhereItReallyDoes) {
       "VARIABLES n, m\nInit == n = 0 /\\ m = 0\nNext == n' = n + 1 /\\ m' = (m + 1) % 3\nSpec == Init /\\ "
       "[][Next]_<<n, m>> /\\ "
       "WF_<<n, m>>(Next)\nView == m\nP == []<><<n' > n>>_n\nQ == <>[](n < 2)";
-  EXPECT_EQ(Run(body, "VIEW View\n").json()["result"], "ok");
+  EXPECT_EQ(Run(body, "VIEW View\n").exit, 2);
+  EXPECT_EQ(Run(body, "VIEW View\n", {"--accept-doubt", "model-view"}).json()["result"], "ok");
 }
 
 TEST_F(Liveness, ConstraintsCutSteps) {
   const std::string body =
       "VARIABLE x\nInit == x = 0\nNext == x' = x + 1\nSpec == Init /\\ [][Next]_x /\\ WF_x(Next)\nSmall == x < 4\nP == "
       "<>(x = 3)";
-  EXPECT_EQ(Run(body, "CONSTRAINT Small\n").json()["result"], "ok");
+  EXPECT_EQ(Run(body, "CONSTRAINT Small\n", {"--accept-doubt", "no-fair-behavior"}).json()["result"], "ok");
 }
 
 // Each []<> of a conjunction would double an automaton.

@@ -56,13 +56,14 @@ TEST_F(Memory, BeyondTheLimitItEndsAndNamesTheOption) {
 }
 
 TEST_F(Memory, ValuesOfStatesThatWereCutOffAreGivenBack) {
-  const json whole = Explore({CutOff(), "--json"}).json();
+  const json whole = Explore({CutOff(), "--json", "--accept-doubt", "nothing-checked"}).json();
   EXPECT_EQ(whole["states_distinct"], 60'000);
   EXPECT_EQ(whole["values"]["collections"], 0);
   EXPECT_GT(whole["values"]["count"].get<std::uint64_t>(), 200'000U);
   EXPECT_GT(whole["values"]["bytes"].get<std::uint64_t>(), 16U << 20);
   for (const char* workers : {"1", "2"}) {
-    const VerbRun run = Explore({CutOff(), "--max-memory", "16", "--workers", workers, "--json"});
+    const VerbRun run =
+        Explore({CutOff(), "--max-memory", "16", "--workers", workers, "--json", "--accept-doubt", "nothing-checked"});
     EXPECT_EQ(run.exit, 0);
     const json result = run.json();
     for (const char* field : {"result", "states_generated", "states_distinct", "depth", "actions"})
@@ -95,7 +96,8 @@ TEST_F(Memory, TablesInFilesGiveTheSameCounts) {
 
 TEST_F(Memory, ValuesCountUnlessTheyAreSpilled) {
   EXPECT_EQ(Explore({Values(), "--max-memory", "8", "--json"}).json()["limit"]["option"], "--max-memory");
-  const VerbRun run = Explore({Values(), "--max-memory", "8", "--spill", folder_.string(), "--json"});
+  const VerbRun run = Explore({Values(), "--max-memory", "8", "--spill", folder_.string(), "--json",
+                               "--accept-doubt", "nothing-checked"});
   EXPECT_EQ(run.exit, 0);
   EXPECT_EQ(run.json()["states_distinct"], 300'001);
 }

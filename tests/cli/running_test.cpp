@@ -108,7 +108,8 @@ TEST_F(RunningTest, CachesHoldTheValue) {
 
 // A PROPERTY about the initial state is about a state of level 1, as for TLC.
 TEST_F(RunningTest, InitialPropertiesHaveALevel) {
-  EXPECT_EQ(CountJson("First == TLCGet(\"level\") = 1", "PROPERTY First\n")["result"], "ok");
+  const std::vector<std::string> meant = {"--accept-doubt", "initial-property"};
+  EXPECT_EQ(CountJson("First == TLCGet(\"level\") = 1", "PROPERTY First\n", meant)["result"], "ok");
   EXPECT_EQ(CountJson("First == TLCGet(\"level\") = 0", "PROPERTY First\n")["result"], "property");
 }
 

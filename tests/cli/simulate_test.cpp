@@ -94,7 +94,7 @@ TEST_F(Simulate, ADeadlockIsFoundUnlessItIsAllowed) {
   EXPECT_EQ(dead.exit, 1);
   EXPECT_EQ(dead.json()["result"], "deadlock");
   EXPECT_EQ(dead.json()["trace"].size(), 5U);
-  EXPECT_EQ(Explore({spec, "--simulate", "3", "--deadlock", "off", "--json"}).exit, 0);
+  EXPECT_EQ(Explore({spec, "--simulate", "3", "--deadlock", "off", "--accept-doubt", "nothing-checked"}).exit, 0);
 }
 
 TEST_F(Simulate, ConstraintsEndABehavior) {
@@ -143,7 +143,9 @@ class SimulatedLiveness : public Simulate {
           "Spec == Init /\\ [][Next]_x" +
               fairness + "\nEnds == <>(x = 2)\nBack == []<>(x < 2)\nOpen == x < 2\n====\n");
     Write("Turn.cfg", "SPECIFICATION Spec\nCHECK_DEADLOCK FALSE\nPROPERTY Ends\n" + model);
-    options.insert(options.begin(), {Path("Turn.tla"), "--simulate", "40", "--json"});
+    // A simulation cannot show that a liveness property holds.
+    options.insert(options.begin(),
+                   {Path("Turn.tla"), "--simulate", "40", "--json", "--accept-doubt", "nothing-checked"});
     return WithoutSeconds(Explore(options).json());
   }
 };
@@ -235,7 +237,7 @@ TEST_F(Draws, AnExplorationDrawsOnceForEachState) {
 
 // TLC does not judge it there, and specifications begin where only a simulation may.
 TEST_F(Draws, APropertyOfTheFirstStateFailsNoSimulation) {
-  const json run = Run({"--simulate", "1"}, "PROPERTY Last Ends\n");
+  const json run = Run({"--simulate", "1", "--accept-doubt", "initial-property"}, "PROPERTY Last Ends\n");
   EXPECT_EQ(run["result"], "ok");
   EXPECT_EQ(run["properties_undecided"], json({"the initial predicate of Ends"}));
   const json all = Run({}, "PROPERTY Last Ends\n");

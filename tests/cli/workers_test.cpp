@@ -90,7 +90,8 @@ TEST_F(Workers, TakeNoStepThatIsForbidden) {
                                  "---- MODULE Grid ----\nEXTENDS Integers\nVARIABLES x, y\nInit == x = 0 /\\ y = 0\n"
                                  "Next == /\\ x + y < 60\n        /\\ \\E i, j \\in 0..2 : x' = x + i /\\ y' = y + j\n"
                                  "Allowed == (x' - x) + (y' - y) > 1 => (x + y) % 3 = 0\n====\n");
-  const VerbRun one = Explore({spec, "--config", config, "--dump-graph", "json", "--workers", "1"});
+  const VerbRun one = Explore({spec, "--config", config, "--dump-graph", "json", "--workers", "1",
+                               "--accept-doubt", "nothing-checked"});
   EXPECT_EQ(one.exit, 0);
   for (int i = 0; i < 5; ++i) {
     EXPECT_TRUE(one.out == Explore({spec, "--config", config, "--dump-graph", "json", "--workers", "3"}).out);
@@ -108,7 +109,7 @@ TEST_F(Workers, JudgeTheFirstStateOfAView) {
                                  "Ends == <>(x > 3999)\nNever == [][y' = 0]_vars\n====\n");
   const auto run = [&](const std::string& model, const std::string& workers) {
     const std::string config = Write("Seen.cfg", "SPECIFICATION Spec\nVIEW Shown\nCHECK_DEADLOCK FALSE\n" + model);
-    return Result(spec, config, workers);
+    return Result(spec, config, workers, {"--accept-doubt", "model-view"});
   };
   for (const char* model : {"INVARIANT Quiet\n", "PROPERTY Ends\nINVARIANT Quiet\n"}) {
     const json one = run(model, "1");
@@ -136,7 +137,7 @@ TEST_F(Workers, AreOneWhereOrderCanBeSeen) {
   const std::string spec = Write("Prints.tla",
                                  "---- MODULE Prints ----\nEXTENDS Integers, TLC\nVARIABLE x\nInit == x = 0\n"
                                  "Next == x < 5 /\\ PrintT(x) /\\ x' = x + 1\n====\n");
-  const VerbRun run = Explore({spec, "--workers", "4", "--deadlock", "off"});
+  const VerbRun run = Explore({spec, "--workers", "4", "--deadlock", "off", "--accept-doubt", "nothing-checked"});
   EXPECT_EQ(run.exit, 0);
   EXPECT_EQ(run.err, "0\n1\n2\n3\n4\n");
   EXPECT_NE(run.out.find("one worker:"), std::string::npos) << run.out;

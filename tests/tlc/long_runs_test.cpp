@@ -59,16 +59,16 @@ Counted == TLCGet(1) = TLCGet("generated") - 2)");
 };
 
 TEST_F(LongRun, AResumedSearchGivesTheResultOfAnUninterruptedOne) {
-  for (const auto& [model, options] :
-       std::vector<std::pair<std::string, Words>>{{"SPECIFICATION Spec", {}},
-                                                  {"SPECIFICATION Spec", {"--dump-graph", "dot"}},
-                                                  {"SPECIFICATION Spec INVARIANT Early", {}},
-                                                  {"SPECIFICATION Spec INVARIANTS Early Quiet", {"--continue"}},
-                                                  {"SPECIFICATION Spec PROPERTY Settles", {}},
-                                                  {"SPECIFICATION Spec PROPERTY Moves", {}},
-                                                  {"SPECIFICATION Spec INVARIANT Early SYMMETRY Same", {}},
-                                                  {"SPECIFICATION Spec PROPERTY Settles VIEW Short", {}},
-                                                  {"INIT Count NEXT Counting POSTCONDITION Counted", {}}}) {
+  for (const auto& [model, options] : std::vector<std::pair<std::string, Words>>{
+           {"SPECIFICATION Spec", {}},
+           {"SPECIFICATION Spec", {"--dump-graph", "dot"}},
+           {"SPECIFICATION Spec INVARIANT Early", {}},
+           {"SPECIFICATION Spec INVARIANTS Early Quiet", {"--continue"}},
+           {"SPECIFICATION Spec PROPERTY Settles", {}},
+           {"SPECIFICATION Spec PROPERTY Moves", {}},
+           {"SPECIFICATION Spec INVARIANT Early SYMMETRY Same", {}},
+           {"SPECIFICATION Spec PROPERTY Settles VIEW Short", {"--accept-doubt", "model-view"}},
+           {"INIT Count NEXT Counting POSTCONDITION Counted", {}}}) {
     WriteRing(model);
     for (const char* workers : {"1", "3"}) {
       const Words common = Joined({"Ring"}, options);
