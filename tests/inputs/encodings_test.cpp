@@ -122,12 +122,12 @@ TEST_F(Encodings, ADelimitedStreamIsChecked) {
   EXPECT_TRUE(Exits(CheckText(begun + "\xFF\xFF\xFF\x7F"), 3, "too-long"));
   const std::string damaged = begun + Delimited("\x0A\x7F") + Delimited(IncX(3, 3));
   EXPECT_TRUE(Exits(CheckText(damaged), 3, "bad-message"));
-  EXPECT_TRUE(Exits(CheckText(damaged, {"--salvage"}), 0, "[salvaged]"));
+  EXPECT_TRUE(Exits(CheckText(damaged, {"--salvage"}), 2, "[salvaged]"));
 }
 
 TEST_F(Encodings, APipeIsReadOnce) {
   const std::string lines = "{\"node\":\"a\",\"updates\":{\"x\":2}}\n{\"node\":\"b\",\"updates\":{\"x\":1}}\n";
-  EXPECT_TRUE(Exits(CheckText(lines), 0));
+  EXPECT_TRUE(Exits(CheckText(lines, {"--order", "causal"}), 0));
   EXPECT_TRUE(Exits(ThroughPipe(lines, RunCheck, {Path("pipe"), "--spec", Path("spec/S.tla")}), 2));
   EXPECT_TRUE(Exits(ThroughPipe(lines, trace::cli::RunTrace, {"verify", Path("pipe")}), 0, "2 events"));
 }

@@ -23,6 +23,8 @@ Next == IncX \/ \E n \in 1..2 : IncY(n)
   // Takes every action, so that --strict finds nothing else.
   static constexpr const char* kBothActions =
       "{\"action\":\"IncX\",\"updates\":{\"x\":1}}\n{\"action\":\"IncY\",\"updates\":{\"y\":2}}\n";
+  // For tests of what Kelpie notices about lines that it skips.
+  static constexpr const char* kSkipsOthers = "\nOtherLines == \"ignored\"";
 
   void SetUp() override {
     CliTest::SetUp();

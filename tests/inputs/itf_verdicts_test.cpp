@@ -53,7 +53,8 @@ TEST_F(ItfVerdicts, AStateRepeatsInAnyOrderOfItsParts) {
 TEST_F(ItfVerdicts, ARepeatedStateIsAStutterUnderAMapping) {
   const std::string states = R"({"vars":["a"],"states":[{"a":0},{"a":1},{"a":1},)";
   for (const std::string step : {"[Next]_<<x, y>>", "Next", "IncX"}) {
-    const std::string map = WriteMapping(R"(event.kind = "step" /\ x' = event.updates.a /\ y' = 0 /\ )" + step);
+    const std::string map = WriteMapping(R"(event.kind = "step" /\ x' = event.updates.a /\ y' = 0 /\ )" + step +
+                                         "\nIgnoredLines == event.kind = \"init\"");
     EXPECT_TRUE(Exits(CheckText(states + R"({"a":2}]})", {"--map", map}), 0)) << step;
     EXPECT_TRUE(Exits(CheckText(states + R"({"a":3}]})", {"--map", map}), 1, "at event 4")) << step;
   }
@@ -69,7 +70,8 @@ TEST_F(ItfVerdicts, NotesOfToolsAreNoVariablesUnlessDeclared) {
       {"x":0,"y":0,"mbt::actionTaken":"init","__n":0}, {"x":0,"y":0,"mbt::actionTaken":"skip","__n":1},
       {"x":1,"y":0,"mbt::actionTaken":"IncX","__n":5}]})";
   EXPECT_TRUE(Exits(CheckText(itf), 0));
-  const std::string map = WriteMapping(R"(event.updates["mbt::actionTaken"] = "IncX" /\ IncY(1))");
+  const std::string map = WriteMapping(R"(event.updates["mbt::actionTaken"] = "IncX" /\ IncY(1)
+IgnoredLines == event.updates["mbt::actionTaken"] \in {"init", "skip"})");
   EXPECT_TRUE(Exits(CheckText(itf, {"--map", map}), 0, "checked 1 event ("));
   UseSpec(
       "VARIABLES x, y, __n\nInit == x = 0 /\\ y = 0 /\\ __n = 0\nNext == x' \\in 0..1 /\\ y' = y /\\ __n' = __n + 1");

@@ -16,6 +16,8 @@ Next == \E c \in {"a", "b"} : Acquire(c) \/ Release(c)
 Mapping == \/ Matches(event.text, "\\blocked") /\ Acquire(Who)
            \/ Matches(event.text, "unlocked") /\ Release(Who)
 )x";
+  static constexpr const char* kStarting = "IgnoredLines == event.text = \"starting\"\n";
+  static constexpr const char* kFirstLine = "IgnoredLines == LineNumber = 1\n";
 
   void SetUp() override {
     InputsTest::SetUp();
@@ -51,20 +53,22 @@ TEST_F(KelpieModule, PatternsSearchTheText) {
 }
 
 TEST_F(KelpieModule, RulesReadPlainText) {
-  EXPECT_TRUE(Exits(Map(kTextRules, "starting\nlocked by a\nunlocked by a\nlocked by b\n"), 0, "3 events"));
-  EXPECT_TRUE(Exits(Map(kTextRules, "starting\nlocked by a\nunlocked by b\n"), 1, "app.log:3"));
+  const std::string rules = std::string(kTextRules) + kStarting;
+  EXPECT_TRUE(Exits(Map(rules, "starting\nlocked by a\nunlocked by a\nlocked by b\n"), 0, "3 events"));
+  EXPECT_TRUE(Exits(Map(rules, "starting\nlocked by a\nunlocked by b\n"), 1, "app.log:3"));
 }
 
 TEST_F(KelpieModule, IgnoredTextIsListedByItsTemplate) {
   const VerbRun run =
-      Map(kTextRules, "10:01 n1 sent a ping to n2\nlocked by a\n10:02 n2 sent a ping to n10\nport 80\n");
+      Map(std::string(kTextRules) + kSkipsOthers,
+          "10:01 n1 sent a ping to n2\nlocked by a\n10:02 n2 sent a ping to n10\nport 80\n", {"--show-ignored"});
   EXPECT_TRUE(Exits(run, 0, R"(2 lines with text like "* sent a ping to *", first app.log:1)"));
   EXPECT_TRUE(Exits(run, 0, R"(1 line with text like "port *")"));
 }
 
 TEST_F(KelpieModule, LogFieldsReadsPlainText) {
   const std::string log = "locked by a\nlocked by b\nunlocked by a\n";
-  const std::string rules = kTextRules;
+  const std::string rules = std::string(kTextRules) + kStarting;
   EXPECT_TRUE(Exits(Map(rules + R"(LogFields == [node |-> Who, order |-> "causal"])", "starting\n" + log), 0));
   EXPECT_TRUE(Exits(Map(rules + "LogFields == [node |-> Who]", log), 1, "app.log:2"));
 }
@@ -79,7 +83,8 @@ TEST_F(KelpieModule, ABadPatternIsBadInput) {
 }
 
 TEST_F(KelpieModule, TheUsersDefinitionsWin) {
-  const std::string rule = R"(Mapping == Matches(event.text, "lock") /\ Acquire("a"))";
+  const std::string rule = R"(Mapping == Matches(event.text, "lock") /\ Acquire("a")
+IgnoredLines == event.text = "locked")";
   const std::string log = "lock\nlocked\n";
   EXPECT_TRUE(Exits(Map(rule, log), 1));
   UseSpec(std::string(kLock) + "Matches(a, b) == a = b");
@@ -124,7 +129,7 @@ Mapping == IF Matches(event.text, "^locked") THEN Acquire(Who) ELSE Who \in hold
 // --- the place of a line
 
 TEST_F(KelpieModule, RulesAndLogFieldsSeeThePrefix) {
-  const std::string rules = R"x(Who == Captures(LinePrefix, "^\\[(\\w)\\]")[1]
+  const std::string rules = std::string(kFirstLine) + R"x(Who == Captures(LinePrefix, "^\\[(\\w)\\]")[1]
 Mapping == \/ event.op = "lock" /\ Acquire(Who) /\ DOMAIN event = {"op"}
            \/ event.op = "unlock" /\ LinePrefix = "[a] " /\ Release("a")
 )x";
@@ -135,19 +140,19 @@ Mapping == \/ event.op = "lock" /\ Acquire(Who) /\ DOMAIN event = {"op"}
 }
 
 TEST_F(KelpieModule, RulesSeeTheFileAndNumberOfALine) {
-  const std::string rules = R"x(Who == Captures(LineFile, "^(\\w)\\.log")[1]
+  const std::string rules = std::string(kStarting) + R"x(Who == Captures(LineFile, "^(\\w)\\.log")[1]
 Mapping == event.text = "step" /\ IF LineNumber = 3 THEN Acquire(Who) ELSE Release(Who)
 )x";
   Write("logs/a.log", "starting\n\nstep\nstep\n");
   Write("logs/b.log", "starting\nstarting\nstep\n");
-  EXPECT_TRUE(Exits(MapFile(rules, Path("logs")), 0, "3 events"));
+  EXPECT_TRUE(Exits(MapFile(rules, Path("logs"), {"--order", "causal"}), 0, "3 events"));
   EXPECT_TRUE(Exits(MapFile(rules + "LogFields == [node |-> Who, seq |-> LineNumber]", Path("logs")), 0, "3 events"));
   Write("logs/a.log", "starting\nstep\n");
-  EXPECT_TRUE(Exits(MapFile(rules, Path("logs")), 1, "a.log:2"));
+  EXPECT_TRUE(Exits(MapFile(rules, Path("logs"), {"--order", "causal"}), 1, "a.log:2"));
 }
 
 TEST_F(KelpieModule, AnOperationHasThePlaceOfItsCall) {
-  const std::string fields = "LogFields == [node |-> event.who, kind |-> event.type]\n";
+  const std::string fields = std::string(kFirstLine) + "LogFields == [node |-> event.who, kind |-> event.type]\n";
   const std::string log = "starting\nI {\"who\":\"a\",\"type\":\"call\"}\nO {\"who\":\"a\",\"type\":\"return\"}\n";
   const std::string rule = R"(Mapping == event.who = "a" /\ Acquire("a") /\
   holder' = IF <<LinePrefix, LineFile, LineNumber>> = )";
@@ -201,15 +206,18 @@ TEST_F(KelpieLogLines, AreAsWrittenFileAfterFile) {
   Write("logs/a.log", "new\n");
   const std::string named = R"(Named == IF LogLines = <<[text |-> "old"], [text |-> "new"],
   [op |-> "join", who |-> "x", kind |-> "audit"]>> THEN {"x"} ELSE {})";
-  EXPECT_TRUE(Exits(MapFile(kRule + named, Path("logs")), 0));
+  EXPECT_TRUE(Exits(
+      MapFile(kRule + named + "\nIgnoredLines == LineFile # \"b.log\"\nLogFields == [node |-> LineFile]", Path("logs")),
+      0));
 }
 
 TEST_F(KelpieLogLines, HaveALimitThatTheFirstLineDoesNotReach) {
   std::string log = kLog;
   for (int i = 0; i < 10; ++i) log += "{\"op\":\"idle\",\"who\":\"x\"}\n";
-  EXPECT_TRUE(Exits(Constants(kAll, log, {"--max-set", "12"}), 0));
+  const std::string idle = "\nIgnoredLines == event.op = \"idle\"";
+  EXPECT_TRUE(Exits(Constants(kAll + idle, log, {"--max-set", "12"}), 0));
   EXPECT_TRUE(Exits(Constants(kAll, log, {"--max-set", "11"}), 3, "more than 11 lines"));
-  EXPECT_TRUE(Exits(Constants(kFirst, log, {"--max-set", "11"}), 0));
+  EXPECT_TRUE(Exits(Constants(kFirst + idle, log, {"--max-set", "11"}), 0));
 }
 
 TEST_F(KelpieLogLines, RefuseDamageAndALogThatMayGrow) {

@@ -38,6 +38,7 @@ Next == \E v \in 0..3 : Get(v) \/ Set(v))",
 };
 
 TEST_F(LogForms, EachFormHasTheViolationInItsLastLine) {
+  rules_ += "\nIgnoredLines == event.op = \"stats\"";
   for (const std::string text : {
            "op=set v=1\nop=get v=2 lease={\"op\":\"none\"}\n",
            "INFO op=set v=1 done\nINFO op=get {\"v\":2} done\n",
@@ -53,7 +54,8 @@ TEST_F(LogForms, EachFormHasTheViolationInItsLastLine) {
 }
 
 TEST_F(LogForms, ARuleAboutTextGetsALineThatHasFields) {
-  rules_ = R"(Matches(event.text, "got two") /\ Get(2))";
+  rules_ = R"(Matches(event.text, "got two") /\ Get(2)
+IgnoredLines == event.text = "n,what")";
   for (const std::string line : {"got two {\"ms\":1}", "ms=1 got two", "got two {:ms 1}", "1,got two"})
     EXPECT_TRUE(Exits(Map("n,what\n" + line + "\n"), 1, "log:2")) << line;
 }
@@ -61,6 +63,7 @@ TEST_F(LogForms, ARuleAboutTextGetsALineThatHasFields) {
 TEST_F(LogForms, AMappingMayTellTextFromStructure) {
   rules_ =
       R"(IF "text" \in DOMAIN event THEN Matches(event.text, "got two") /\ Get(2) ELSE event.op = "get" /\ Get(event.v))";
+  rules_ += "\nIgnoredLines == event.text = \"up\"";
   const std::string fields = R"(IF "text" \in DOMAIN event THEN <<>> ELSE [seq |-> event.v])";
   EXPECT_TRUE(Exits(Map("up\nINFO {\"op\":\"get\",\"v\":1}\n"), 1, "log:2"));
   EXPECT_TRUE(Exits(Map("up\ngot two {\"op\":\"x\"}\n"), 1, "log:2"));
@@ -73,6 +76,7 @@ TEST_F(LogForms, ARuleAboutTheWrapperStillReadsIt) {
 }
 
 TEST_F(LogForms, AFieldWithoutASingleValueIsBadInputOnlyIfARuleNeedsIt) {
+  rules_ += kSkipsOthers;
   const std::string set = "{\"op\":\"set\",\"v\":1}\n";
   EXPECT_TRUE(Exits(Map(set + R"({"op":"get","v":1,"n":1,"n":2})", "<<>>", {"--strict"}), 0));
   for (const std::string line :
@@ -82,7 +86,7 @@ TEST_F(LogForms, AFieldWithoutASingleValueIsBadInputOnlyIfARuleNeedsIt) {
   }
   const std::string text = "up\nready\nidle\nop=set v=1\n";
   EXPECT_TRUE(Exits(Map(text + "INFO {\"op\":\"get\",\"v\":2,\"who\n"), 3, "no single value"));
-  EXPECT_TRUE(Exits(Map(text + "INFO {\"op\":\"stats\",\"who\n"), 0, "[damaged-line]"));
+  EXPECT_TRUE(Exits(Map(text + "INFO {\"op\":\"stats\",\"who\n"), 2, "[damaged-line]"));
   rules_ = R"(event.at.op = "get" /\ Get(2))";
   EXPECT_TRUE(Exits(Map(R"({"at":{"op":"x","op":"get"}})"), 3, "no single value"));
 }
@@ -105,7 +109,7 @@ TEST_F(LogForms, FilesAreNodesByAGuessThatTheReportStates) {
   const auto check = [this](const std::string& fields) {
     return CheckFile(Path("run"), {"--map", MappingWith(fields), "--strict"});
   };
-  EXPECT_TRUE(Exits(check("<<>>"), 0, "a.log, b.log were taken as concurrent nodes"));
+  EXPECT_TRUE(Exits(check("<<>>"), 2, "a.log, b.log were taken as concurrent nodes"));
   Write("run/a-1.log", "op=get v=1\n");
   EXPECT_TRUE(Exits(check("<<>>"), 2, "[guessed-nodes]"));
   const VerbRun confirmed = check("[node |-> LineFile]");
@@ -178,8 +182,7 @@ TEST_F(LogForms, AMappingThatCanNoticeTheTextGetsTheLineWithoutIt) {
   }
   // A test for other fields, even through operators, does not hide the text.
   rules_ = R"(LET Has(line, f) == f \in DOMAIN line
-IN \/ Has(event, "v") /\ Matches(event.text, "v=0") /\ Get(0)
-   \/ Has(event, "v") /\ Get(1))";
+IN Has(event, "v") /\ Get(IF Matches(event.text, "v=0") THEN 0 ELSE 1))";
   EXPECT_TRUE(Exits(Map("v=0\n"), 0));
 }
 
@@ -199,6 +202,7 @@ TEST_F(LogForms, AKeyThatAReturnRepeatsHasNoValue) {
 }
 
 TEST_F(LogForms, LinesShowsWhatAMappingSees) {
+  rules_ += kSkipsOthers;
   const std::string log = Write("log", "op=set v=1 c=a t=call\nop=set c=a t=return w=null\nup \"a\"\n");
   EXPECT_EQ(Call(RunLines, {log}).out,
             log +
@@ -222,6 +226,7 @@ TEST_F(LogForms, LinesShowsWhatAMappingSees) {
 }
 
 TEST_F(LogForms, MessagesHelpToFindAField) {
+  rules_ += kSkipsOthers;
   EXPECT_TRUE(Exits(Map("op=other\n"), 3, "kelpie lines " + Path("log")));
   EXPECT_THAT(Map(R"({"op":"get","x\n::warning::W":1})").out, Not(HasSubstr("\n::warning")));
 }

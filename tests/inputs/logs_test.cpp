@@ -44,7 +44,7 @@ Next == \E c \in {"a", "b"} : Acquire(c) \/ Release(c))");
 TEST_F(Logs, ANodeFieldDoesNotHideAViolationInSilence) {
   const std::vector<std::string> lines = {R"(+a "node":"a")", R"(+b "node":"b")", R"(-a "node":"a")",
                                           R"(-b "node":"b")"};
-  EXPECT_TRUE(Exits(MapLines(lines), 0, "log:2: this line is refused in the order of the file"));
+  EXPECT_TRUE(Exits(MapLines(lines), 2, "log:2: this line is refused in the order of the file"));
   EXPECT_TRUE(Exits(MapLines(lines, "", {"--order", "file"}), 1, "log:2"));
   EXPECT_TRUE(Exits(MapLines(lines, "<<>>"), 1, "log:2"));
   EXPECT_TRUE(Exits(MapLines(lines, "[node |-> event.node]"), 1, "log:2"));
@@ -63,28 +63,32 @@ TEST_F(Logs, ALogThatIsLegalAsWrittenHasNoWarning) {
 }
 
 TEST_F(Logs, AKindFieldDoesNotHideALineInSilence) {
+  rules_ += kSkipsOthers;
   for (const std::string kind : {"mark", "end"}) {
     const std::vector<std::string> lines = {"+a", R"(+b "kind":")" + kind + "\"", "-a"};
-    EXPECT_TRUE(Exits(MapLines(lines), 0, "log:2: a rule would take this line"));
+    EXPECT_TRUE(Exits(MapLines(lines), 2, "log:2: a rule would take this line"));
     EXPECT_TRUE(Exits(MapLines(lines, "", {"--strict"}), 2));
     EXPECT_TRUE(Exits(MapLines(lines, "<<>>"), 1, "log:2"));
   }
 }
 
 TEST_F(Logs, AReservedNameThatDoesNotFitIsTheLogsOwnInTheWholeFile) {
+  const auto accepted = [this](const std::vector<std::string>& lines) {
+    return MapLines(lines, "", {"--accept-doubt", "own-field"});
+  };
   for (const std::string field :
        {R"("node":0)", R"("kind":"audit")", R"("seq":0)", R"("seq":7)", R"("outcome":"granted")", R"("args":[1])",
         R"("steps":3)", R"("header":"x")", R"("lost_count":1)"}) {
-    EXPECT_TRUE(Exits(MapLines({"+a " + field, "-a " + field}), 0, "[own-field]")) << field;
-    EXPECT_TRUE(Exits(MapLines({"+a " + field, "+b " + field}), 1, "log:2")) << field;
+    EXPECT_TRUE(Exits(MapLines({"+a " + field, "-a " + field}), 2, "[own-field]")) << field;
+    EXPECT_TRUE(Exits(accepted({"+a " + field, "+b " + field}), 1, "log:2")) << field;
   }
   // The line that does not fit comes after those that it changes.
-  EXPECT_TRUE(Exits(MapLines({"+a", R"(+b "kind":"mark")", R"(-a "kind":"audit")"}), 1, "log:2"));
-  EXPECT_TRUE(Exits(MapLines({R"(+a "kind":"mark")", "-a", R"(+a "kind":"audit")"}), 0, "log:3: the field `kind`"));
-  EXPECT_TRUE(Exits(MapLines({R"(+a "node":"a")", R"(+b "node":"b")", R"(-a "node":"a")", "-b"}), 1, "log:2"));
-  EXPECT_TRUE(Exits(MapLines({R"(+a "group":"staff")", R"(-a "group":"staff")"}), 0, "the field `group`"));
+  EXPECT_TRUE(Exits(accepted({"+a", R"(+b "kind":"mark")", R"(-a "kind":"audit")"}), 1, "log:2"));
+  EXPECT_TRUE(Exits(accepted({R"(+a "kind":"mark")", "-a", R"(+a "kind":"audit")"}), 0, "log:3: the field `kind`"));
+  EXPECT_TRUE(Exits(accepted({R"(+a "node":"a")", R"(+b "node":"b")", R"(-a "node":"a")", "-b"}), 1, "log:2"));
+  EXPECT_TRUE(Exits(accepted({R"(+a "group":"staff")", R"(-a "group":"staff")"}), 0, "the field `group`"));
   rules_ = R"(event.kind = "audit" /\ event.node = 7 /\ Acquire(event.who))";
-  EXPECT_TRUE(Exits(MapLines({R"(+a "kind":"audit","node":7)"}), 0, "checked 1 event"));
+  EXPECT_TRUE(Exits(accepted({R"(+a "kind":"audit","node":7)"}), 0, "checked 1 event"));
 }
 
 TEST_F(Logs, WithoutAMappingAMisfitNamesItsField) {
@@ -125,8 +129,8 @@ TEST_F(Logs, EachFileOfAFolderIsANodeAndTimesOrderThemBeyondTheClockError) {
        R"("2024-03-01T00:00:09Z")"}};
   for (const std::vector<std::string>& times : overlapping_by_half) {
     write(times);
-    EXPECT_TRUE(Exits(Map(Path("run"), ""), 0, "checked 4 events"));
-    EXPECT_TRUE(Exits(Map(Path("run"), "[time |-> event.t]"), 0, "b.log:1 [stamp-order]"));
+    EXPECT_TRUE(Exits(Map(Path("run"), "", {"--order", "causal"}), 0, "checked 4 events"));
+    EXPECT_TRUE(Exits(Map(Path("run"), "[time |-> event.t]"), 2, "[stamp-order]"));
     EXPECT_TRUE(Exits(Map(Path("run"), R"([time |-> event.t, clock_error |-> "0.5"])"), 0));
     EXPECT_TRUE(Exits(Map(Path("run"), R"([time |-> event.t, clock_error |-> "0.49"])"), 1, "b.log:1"));
   }
@@ -173,7 +177,8 @@ TEST_F(Logs, ANumberThatJsonLacksGetsACureWithoutAMapping) {
 }
 
 TEST_F(Logs, ARuleMayTakeALineOfText) {
-  rules_ = R"(event.text = "a has the lock" /\ Acquire("a"))";
+  rules_ = R"(event.text = "a has the lock" /\ Acquire("a")
+IgnoredLines == event.text = "up")";
   EXPECT_TRUE(Exits(Map(Write("log", "up\na has the lock\na has the lock\n"), ""), 1, "log:3"));
 }
 
@@ -209,6 +214,7 @@ Next == \E v \in 0..3 : Get(v) \/ Set(v))");
 };
 
 TEST_F(Histories, CallsAndReturnsArePairedByNode) {
+  rules_ += "\nIgnoredLines == event.process = \"nemesis\"";
   EXPECT_TRUE(Exits(
       History({"0 invoke read nil", "1 invoke write 3", ":nemesis info start nil", "0 ok read 3", "1 ok write 3"}), 0));
   EXPECT_TRUE(

@@ -357,7 +357,7 @@ TEST(TimeDirection, OnlyALogWhoseTimeNeverIncreasesRunsBackwards) {
     EXPECT_THAT(Read(bytes).lines, Not(Contains("runs-backwards@2"))) << bytes;
 }
 
-// The files of each log, oldest first, then the warnings: `note` is one that --strict accepts.
+// The files of each log, oldest first, then the codes of the doubts, or `note`.
 Texts LogsOf(const Texts& names) {
   test::TempDir dir;
   for (const std::string& name : names) dir.Write(name, "n=1\n");
@@ -375,15 +375,15 @@ Texts LogsOf(const Texts& names) {
 TEST(RotatedParts, AreJoinedWhereTheirNamesGiveAnOrder) {
   for (const Texts& names : std::vector<Texts>{{"app.2.log", "app.1.log", "app.log"},
                                                {"app.1.txt.gz", "app.txt"},
-                                               {"app.2024-01-31.2.log", "app.2024-01-31.10.log", "app.log"},
+                                               {"app.2024-01-31.9.log", "app.2024-01-31.10.log", "app.log"},
                                                {"app-2024-01-31.log", "app-2024-02-01.log"},
                                                {"0.log.20240131-100000.gz", "0.log"}}) {
     std::string joined;
     for (const std::string& name : names) joined += (joined.empty() ? "" : " ") + name;
     EXPECT_THAT(LogsOf(names), ElementsAre(joined));
   }
-  EXPECT_THAT(LogsOf({"node.1.log", "node.2.log"}), ElementsAre("node.1.log", "node.2.log", "note"));
-  EXPECT_THAT(LogsOf({"app-1.log", "app.log"}), ElementsAre("app-1.log", "app.log", "note", "parts-as-nodes"));
+  EXPECT_THAT(LogsOf({"node.1.log", "node.2.log"}), ElementsAre("node.1.log", "node.2.log", "guessed-nodes"));
+  EXPECT_THAT(LogsOf({"app-1.log", "app.log"}), ElementsAre("app-1.log", "app.log", "guessed-nodes", "parts-as-nodes"));
 }
 
 }  // namespace

@@ -103,7 +103,7 @@ class PageTest(EntityTest):
         self.assert_report_has_the_same_page(2, "a.log", *MAP)
 
     def test_a_doubt_is_no_field(self):
-        self.write(mapping(ENTITIES + START + RULES, extends="Job"),
+        self.write(mapping(ENTITIES + START + RULES, extends="Job, Kelpie"),
                    {"a.log": json_lines([{**line("a", "close"), "colour": "red"}])})
         self.check(0, "a.log", *MAP, *PAGE)
         paragraphs = [text_of(one) for one in self.page().iter("p")]
