@@ -97,7 +97,8 @@ def order_files(job: Job, kelpie: Sequence[str], name: str, samples: dict[str, S
         if message is not None:
             raise JobError(f"{name}: in the first and last {SAMPLE_LINES} lines of each file, which are numbered as if "
                            f"nothing lay between them: {restore(message)}")
-        order = [names[file] for file, _ in itertools.groupby(line["file"] for line in read_json_lines(lines))]
+        files = (line["file"] for line in read_json_lines(lines) if "file" in line)
+        order = [names[file] for file, _ in itertools.groupby(files)]
         with run_check([*kelpie, "check", shown, *job.options, "--shard", f"1/{PARTS_MAX}"], folder):
             pass
         doubts = [one for one in json.loads((folder / "kelpie-result").read_bytes())["doubts"] if not one["line"]]

@@ -224,8 +224,8 @@ class LateLines(EvidenceTest):
     def test_nodes_with_declared_times_may_write_the_lines_of_one_instant_in_any_order(self) -> None:
         fields = "[time |-> event.ts, clock_error |-> 1, node |-> event.pid{}]"
         for entities, second in itertools.product(("", 'Entities == {event.who}\n'), (5, 5.5, 7)):
-            text = json_lines({"ts": stamp(t), "op": op, "who": "ann", "pid": pid}
-                              for t, op, pid in ((5, "release", 11), (second, "acquire", 12)))
+            steps = (5, "release", 11), (second, "acquire", 12), (19, "acquire", 11)
+            text = json_lines({"ts": stamp(t), "op": op, "who": "ann", "pid": pid} for t, op, pid in steps)
             with self.subTest(entities=entities, second=second):
                 self.write(LOCK, mapping(entities + LOCK_RULES, fields.format("")), {"t.log": text})
                 for trace in "t.log", "-":
@@ -277,7 +277,7 @@ class LateLines(EvidenceTest):
             with self.subTest(fields=fields, age=age):
                 self.write(files(invariant=f'phase = "held" => Age <= {age}'),
                            mapping(declarations, fields, "Hold, Kelpie"))
-                self.assertNotIn("behind-clock", self.check(exit_code, "logs", *CHECK[1:]))
+                self.assertNotIn("behind-clock", self.check(exit_code, "logs", *CHECK[1:], *EITHER_ORDER))
         self.write(LOCK, mapping(LOCK_RULES, "[clock_error |-> 0]"))
         for second, exit_code in (1.6, 0), (1.7, 1):
             self.write({"logs/a.log": json_lines({"ts": stamp(t), "op": op, "who": "ann"}

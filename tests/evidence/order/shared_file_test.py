@@ -35,6 +35,7 @@ IgnoredLines == Says("start")
 """
 ASSIGNED = ["1 assign car=c1 bay=1", "2 assign car=c2 bay=2"]
 RELEASED = ["19 refuse car=c3", "20 release car=c1 bay=1", "20 release car=c2 bay=2"]
+GOES_ON = ["--accept-doubt", "open-obligation,late-start"]  # unless it has ended; and each log is whole
 # The second stamp goes back.
 GATE = ["5 pay car=c1", "4 pay car=c2", "8 leave car=c1", "8 leave car=c2"]
 
@@ -59,7 +60,7 @@ class GarageTest(EvidenceTest):
 class Ends(GarageTest):
     def expect_end(self, has_ended, gate, **others):
         for released, options, exit_code in ((RELEASED, ["--require-end"], 0 if has_ended else 2),
-                                             (RELEASED[:-1], ["--accept-doubt", "open-obligation"], int(has_ended))):
+                                             (RELEASED[:-1], GOES_ON, int(has_ended))):
             run = self.write_run({"controller.log": [*ASSIGNED, *released, "30 stop"], "gate.log": gate, **others})
             with self.subTest(gate=gate, options=options):
                 self.check(exit_code, run, "--map", "M.tla", "--strict", "--repairs", "0", *options)

@@ -43,7 +43,7 @@ class SparkClock(StagesTest):
         return "logs"
 
     def assert_like_one_check(self, log: str, **sizes: int) -> int:
-        one = run_verb(self.folder, "check", log, *MAP, "--json")
+        one = run_verb(self.folder, "check", log, *MAP, "--json", "--accept-doubt", "late-start")  # the log is whole
         exit_code, output = self.finish(self.partition(log, **sizes), "--json")
         self.assertEqual(exit_code, one.returncode, output)
         self.assertEqual(failing_keys(output), failing_keys(one.stdout))
