@@ -180,7 +180,7 @@ class AnnotationTest(FormatTest):
         for trace, text in zip(traces, HOSTILE_TEXTS + [HOSTILE_NAME]):
             commands = workflow_commands(self.check(1, traces[-1], trace, "--github").stdout)
             self.assertEqual([name for name, _, _ in commands], ["error", "notice", "notice"])
-            self.assertEqual(commands[1][1]["file"], trace.replace("\n", "\\n"))
+            self.assertEqual(commands[1][1]["file"], trace.replace("\n", "\\n").replace("##[", "##\\u005b"))
             if text.isprintable() and "\\" not in text:
                 self.assertIn(text.replace("##[", "##\\u005b"), commands[0][2])
 
