@@ -316,7 +316,7 @@ class ReportTest(GateTest):
         self.assertIn("the benchmarks have no result", self.run_verb(3, "report", *results[:3]))
         self.run_verb(1, "report", *results, "--save-json", "all.json", "--sarif", "r.sarif", "--html", "r.html")
         self.assertRegex((self.folder / "summary.md").read_text(),
-                         '(?s)4 checks: 1 violates, 3 conform.*op = "exception".*No path is slower')
+                         '(?s)4 checks: 1 violates, 3 conform.*gained  ignored lines.*No path is slower')
         self.assertIn("4 checks: 1 violates", self.run_verb(1, "report", "all.json"))
         self.batch("head")
         self.assertIn("has changed", self.run_verb(2, "report", *results))
