@@ -8,6 +8,8 @@ from log_fixture import BAD, GOOD, LogTest, lines, otlp_batch, otlp_record
 
 HELD = "10:00:01 INFO op=acquire who=bob\n"
 FREED = "10:00:09 INFO op=release who=bob\n"
+BEGUN = "10:00:02 INFO op=acq"
+SKIPS = LOCK_RULES + 'OtherLines == "ignored"\n'  # so that only a doubt can tell of a skipped line
 
 
 def docker(*texts, **more):
@@ -63,16 +65,19 @@ class SeveralLinesInOneRecord(LogTest):
         self.expect(1, journal(HELD, json.dumps({"op": "acquire", "who": "cy"}, indent=2)), "a.log:2")
 
     def test_an_indented_object_after_text(self):
+        self.write(mapping(SKIPS))
         text = "up\nready\n" + HELD + json.dumps({"op": "acquire", "who": "cy"}, indent=2) + "\n"
         self.expect(2, text, "[joined-lines]", "a.log:4")
 
     def test_repetitions_of_syslog(self):
+        self.write(mapping(SKIPS))
         self.expect(2, "app: message repeated 2 times: [ op=acquire who=bob ]\n", "[joined-lines]")
         self.expect(0, HELD + "app: message repeated 2 times: [ op=tick ]\n" + FREED)
 
 
 class Pieces(LogTest):
     def test_a_forwarder_strips_line_feeds(self):
+        self.write(mapping(SKIPS))
         trace = "Error: disk\n  at flush\n"
         held, second, freed = (f"INFO op={op} who={who}" for op, who in BAD[2:])
         self.expect(1, docker(held, trace, second, freed), "a.log:3")
@@ -81,8 +86,8 @@ class Pieces(LogTest):
         self.expect(3, docker(trace, held + " ", "WARN op=acquire who=cy\n"), "a.log:3")
 
     def test_pieces_are_joined(self):
-        self.expect(1, docker(HELD, "op=acq", "uire who=cy\n"), "a.log:3")
-        self.expect(1, docker(HELD[:-1]) + docker("op=acq", _p="P") + docker("uire who=cy", _p="F"), "a.log:3")
+        self.expect(1, docker(HELD, BEGUN, "uire who=cy\n"), "a.log:3")
+        self.expect(1, docker(HELD[:-1]) + docker(BEGUN, _p="P") + docker("uire who=cy", _p="F"), "a.log:3")
 
     @staticmethod
     def piece(text, ordinal, is_last=False, line="p"):
@@ -90,20 +95,22 @@ class Pieces(LogTest):
                 "CONTAINER_PARTIAL_LAST": str(is_last).lower()}
 
     def test_pieces_in_the_journal(self):
-        entries = [{"MESSAGE": HELD[:-1]}, self.piece("op=acq", 1), self.piece("up", 1, line="q"),
+        self.write(mapping(SKIPS))
+        entries = [{"MESSAGE": HELD[:-1]}, self.piece(BEGUN, 1), self.piece("up", 1, line="q"),
                    self.piece("uire who=cy", 2, True), self.piece("date", 2, True, line="q")]
         self.expect(1, journal(*entries), "a.log:4")
         self.expect(2, journal(*entries[:-1]), "a.log:4", "[lost-lines]")
         exported = "".join("__CURSOR=c\n" + "".join(f"{key}={value}\n" for key, value in one.items()) + "\n"
                            for one in entries)
         self.expect(1, exported, '"cy"')
-        self.expect(1, journal(HELD, {"MESSAGE": "op=acq", "_LINE_BREAK": "line-max"}, "uire who=cy"), "a.log:3")
+        self.expect(1, journal(HELD, {"MESSAGE": BEGUN, "_LINE_BREAK": "line-max"}, "uire who=cy"), "a.log:3")
         self.expect(2, journal(HELD, self.piece("x", 1), self.piece("y", 3, True)), "[lost-lines]")
         self.expect(2, journal(HELD, self.piece("x", 1)), "[lost-lines]")
 
 
 class LeftOut(LogTest):
     def test_a_collector_reports_a_loss(self):
+        self.write(mapping(SKIPS))
         for entry in ({"MESSAGE": None}, {"MESSAGE": "x", "who": None}, {"MESSAGE": ["a", "b"]},
                       {"MESSAGE": "x", "N_DROPPED": "2"}, "Suppressed 2 messages from lock.service"):
             self.expect(2, journal(HELD, entry), "[lost-lines]", "a.log:2")
@@ -113,6 +120,7 @@ class LeftOut(LogTest):
         self.expect(0, HELD + "INFO sent 3 messages from the queue\n" + FREED)
 
     def test_lists_of_otlp(self):
+        self.write(mapping(SKIPS))
         good = otlp_batch(("one", "a", [otlp_record(*event) for event in GOOD]))
         bad = otlp_batch(("one", "a", [otlp_record(*event) for event in BAD]))
         self.expect(1, good + bad.replace("scopeLogs", "instrumentationLibraryLogs").replace("logRecords", "logs"),
@@ -124,12 +132,14 @@ class LeftOut(LogTest):
         self.expect(2, good + otlp_batch(("one", "a", [dropped])), "[lost-lines]")
 
     def test_a_collector_after_many_plain_lines(self):
+        self.write(mapping(LOCK_RULES + 'IgnoredLines == event.op = "tick"'))
         plain = json_lines([{"op": "acquire", "who": "bob"}] + [{"op": "tick"}] * 40)
         line = "op=acquire who=cy"
         for record in (docker(line + "\n"), journal(line), otlp_batch(("one", "a", [otlp_record("acquire", "cy")]))):
             self.expect(1, plain + record, "a.log:42")
 
     def test_a_change_of_encoding(self):
+        self.write(mapping(SKIPS))
         begun = ("\ufeff" + lines("op=OP who=WHO\r", GOOD)).encode("utf-16-le")
         rest = lines("op=OP who=WHO", BAD)
         for appended in (rest.encode(), rest.encode()[:-1], rest.encode("utf-16-be"), rest.encode() + begun):
@@ -151,7 +161,7 @@ class Steps(LogTest):
 
     def test_a_mapping_sees_each_element(self):
         either = '\n  \\/ event.action = "toggle" /\\ (Acquire(event.args.who) \\/ Release(event.args.who))'
-        self.write(mapping(self.RULES + either, log_fields=None))
+        self.write(mapping(self.RULES + either + '\nIgnoredLines == event.action = "tick"', log_fields=None))
         self.expect(0, self.event(*GOOD) + self.event(("tick", "")), "checked 1 event", strict=False)
         self.expect(1, self.event(*BAD))
         self.expect(1, self.event(BAD[2], ("tick", "")) + self.event(("tick", ""), BAD[3]), "a.log:2")

@@ -8,6 +8,8 @@ from log_fixture import BAD, GOOD, LogTest, lines
 from logs.time_stamps_test import MILLIS, stamped
 
 CAP = "[audit-cap]"
+SKIPS = '\nOtherLines == "ignored"\n'
+ACCEPTS_CAP = ("--accept-doubt", "audit-cap")
 TRACES = {
     "python": """Traceback (most recent call last):
   File "app.py", line 3, in send
@@ -99,7 +101,8 @@ class StackTraces(LogTest):
             self.write(mapping(LOCK_RULES + rule, extends="Lock, Kelpie"))
             form = "10:00:00 INFO op=OP who=WHO"
             trace = TRACES[name].split("During")[0]
-            self.expect(0, lines(form, GOOD[:1]) + trace + lines(form, GOOD[2:]), strict=False)
+            self.expect(0, lines(form, GOOD[:1]) + trace + lines(form, GOOD[2:]), strict=False,
+                        options=("--accept-doubt", "continued-line"))
 
 
 class Exports(LogTest):
@@ -118,6 +121,7 @@ class Exports(LogTest):
         self.expect(2, json.dumps({"events": records(GOOD), "nextToken": "x"}), "[lost-lines]")
 
     def test_other_objects_stay_lines(self) -> None:
+        self.write(mapping(LOCK_RULES + SKIPS))
         self.expect(0, json_lines([{"plugins": records(BAD)}, *records(GOOD)]), strict=False)
         self.expect(1, json.dumps({"tries": records(GOOD), "op": "release", "who": "cy"}), '"cy"')
         self.expect(3, json.dumps({"first": records(GOOD), "second": records(BAD)}))
@@ -179,6 +183,7 @@ class Caps(LogTest):
             self.expect(2, {**logs, "copy.log": logs["n7x.log"]}, word, strict=False)
 
     def test_many_sets_of_fields(self) -> None:
+        self.write(mapping(LOCK_RULES + SKIPS))
         for count, exit_code in (990, 0), (1_000, 2):
             self.expect(exit_code, json_lines([*({f"k{i}": 1} for i in range(count)), *records(GOOD)]),
                         *([CAP] if exit_code else []))
@@ -186,7 +191,7 @@ class Caps(LogTest):
     def test_many_kinds_of_ignored_lines(self) -> None:
         rules = 'Mapping == \\/ Matches(event.msg, "^ann locks") /\\ Acquire("ann")\n' \
                 '           \\/ Matches(event.msg, "^ann unlocks") /\\ Release("ann")'
-        self.write(mapping(rules, extends="Lock, Kelpie"))
+        self.write(mapping(rules + SKIPS, extends="Lock, Kelpie"))
         steps = [{"msg": "ann locks it"}, {"msg": "ann unlocks it"}]
         noise = [{"msg": "saw " + "".join("abcdefghij"[int(digit)] for digit in str(i))} for i in range(10_000)]
         self.expect(0, json_lines([*steps, *noise, *steps]))
@@ -207,7 +212,7 @@ class Caps(LogTest):
             pairs = "".join(f'"{key}": "v{i}", ' for i in range(count - 1))
             return json_lines(records(GOOD)) + "{" + before + pairs + f'"{key}": "release", "who": "cy"}}\n'
 
-        self.write(mapping(LOCK_RULES.replace("event.op", '"op" \\in DOMAIN event /\\ event.op')))
+        self.write(mapping(LOCK_RULES.replace("event.op", '"op" \\in DOMAIN event /\\ event.op') + SKIPS))
         self.expect(3, log("op", 8), "no single value")
         self.expect(2, log("op", 9), CAP, "8 values", "a.log:5")
         self.expect(0, log("tag", 9).replace('"release", "who": "cy"', '"v"'))
@@ -218,7 +223,7 @@ class Caps(LogTest):
         for extra, cap in (({"a": [[1]]}, ""), ({"a": [[[[[[[1]]]]]]]}, "7 levels"),
                            ({f"u{i}": 1 for i in range(1_000)}, "1000 altered")):
             self.write({"a.log": json_lines([records(GOOD)[0] | extra, *records(GOOD[1:])])})
-            out = self.check(0, "a.log", "--map", "M.tla", "--sensitivity")
+            out = self.check(2 if cap else 0, "a.log", "--map", "M.tla", "--sensitivity")
             self.assertEqual((CAP in out, cap in out), (bool(cap), True), out)
 
     def test_a_joined_line_is_found_behind_many_keys(self) -> None:
@@ -232,23 +237,28 @@ class Caps(LogTest):
         for count in 999, 1_000:
             returns = [{"kind": "return", "operation": f"o{i}"} for i in range(count)]
             self.write({"t.jsonl": json_lines([{"action": "Acquire", "args": ["bob"]}, *returns, call])})
-            self.assertEqual(CAP in self.check(0, "t.jsonl", "--spec", "Lock.tla"), count == 1_000)
+            out = self.check(2 if count == 1_000 else 0, "t.jsonl", "--spec", "Lock.tla")
+            self.assertEqual(CAP in out, count == 1_000)
 
     def test_many_specifications_that_no_header_lists(self) -> None:
         step = {"action": "Acquire", "args": ["ann"]}
         for count in 99, 100:
             self.write({"t.jsonl": json_lines([step, *({"spec": f"S{i}", **step} for i in range(count))])})
-            self.assertEqual(CAP in self.check(0, "t.jsonl", "--spec", "Lock.tla"), count == 100)
+            out = self.check(2 if count == 100 else 0, "t.jsonl", "--spec", "Lock.tla")
+            self.assertEqual(CAP in out, count == 100)
 
-    def test_many_runs_of_late_lines_are_a_note_beside_a_violation(self) -> None:
+    def test_many_runs_of_late_lines_put_a_violation_in_doubt(self) -> None:
         self.write(mapping(log_fields="[clock_error |-> 0.1]"))
         log = "".join(stamped([(70 - i) / 1000] * 2, form=MILLIS) for i in range(70))
-        self.expect(1, stamped([-9], [("release", "cy")], MILLIS) + log, CAP, "64 overlapping")
+        for exit_code, options in (2, ()), (1, ACCEPTS_CAP):
+            self.expect(exit_code, stamped([-9], [("release", "cy")], MILLIS) + log, CAP, "64 overlapping",
+                        options=options)
 
-    def test_many_processes_are_a_note_beside_a_violation(self) -> None:
+    def test_many_processes_put_a_violation_in_doubt(self) -> None:
         log = "".join(stamped([i, i], form=f"%Y-%m-%d %H:%M:%S pid={i} op=OP who=WHO") for i in range(70))
         self.expect(0, log)
-        self.expect(1, log + stamped([99], [("release", "cy")]), CAP, "64 processes")
+        for exit_code, options in (2, ()), (1, ACCEPTS_CAP):
+            self.expect(exit_code, log + stamped([99], [("release", "cy")]), CAP, "64 processes", options=options)
 
 
 class Blame(LogTest):
@@ -262,9 +272,10 @@ class Blame(LogTest):
 
     def test_lines_that_are_ignored_on_purpose_do_not_fill_the_report(self) -> None:
         others = ["alpha", "beta", "gamma", "delta", "kappa", "sigma", "theta", "omega"]
-        self.write(mapping(LOCK_RULES + 'IgnoredLines == event.op # "omega"'),
+        self.write(mapping(LOCK_RULES + 'IgnoredLines == event.op # "omega"' + SKIPS),
                    {"t.log": json_lines([{"op": "acquire", "who": "ann"}, *({"op": op} for op in others)])})
-        self.assertRegex(self.check(0, "t.log", "--map", "M.tla"), r'(?s)"omega".*3 more lines of 3 other kinds')
+        self.assertRegex(self.check(0, "t.log", "--map", "M.tla", "--show-ignored"),
+                         r'(?s)"omega".*3 more lines of 3 other kinds')
 
     def test_a_report_names_the_line_that_the_reading_with_more_orders_rejects(self) -> None:
         steps = [(1, "acquire", "ann"), (2, "acquire", "bob"), (2, "release", "ann"), (3, "release", "bob"),

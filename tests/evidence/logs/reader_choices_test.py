@@ -10,6 +10,7 @@ from log_fixture import EPOCH, GOOD, LogTest, lines
 from logs.time_stamps_test import MILLIS, stamped
 
 NOISE = 'IgnoredLines == event.op = "tick"\n'
+SKIPS = 'OtherLines == "ignored"\n'
 TICK = ("tick", "")
 BY_STAMPS = "[clock_error |-> 0]"
 ZONED = "%Y-%m-%dT%H:%M:%S.MSZ op=OP who=WHO"
@@ -25,7 +26,7 @@ class Clocks(LogTest):
             self.write(mapping(log_fields=fields))
             ann = stamped([HOUR + 1, HOUR + 4], form=MILLIS)
             self.expect(2, {"ann.log": ann, "bob.log": stamped([2, 8], GOOD[2:], ZONED)},
-                        "as UTC+1 the log violates", "[stamp-order]")
+                        "as UTC+1 the log violates", "[missing-zone]")
             self.expect(0, {"ann.log": ann, "bob.log": stamped([0, 0.5, 5, 6], GOOD[2:], ZONED)})
 
     def test_logs_that_overlap_in_utc_are_not_shifted(self) -> None:
@@ -107,7 +108,7 @@ class Clocks(LogTest):
             self.expect(exit_code, {"a.log": stamped([0], form=ZONED), "b.log": later}, options=IN_UTC)
 
     def test_ignored_lines_show_the_day_of_a_log_whose_steps_begin_late(self) -> None:
-        self.write(mapping(log_fields=BY_STAMPS))
+        self.write(mapping(LOCK_RULES + NOISE, BY_STAMPS))
         ann = stamped([0, 10 * HOUR, 20 * HOUR], [TICK], DATELESS) + stamped([30 * HOUR], GOOD[1:], DATELESS)
         bob = stamped([1], GOOD[2:], ZONED) + stamped([29 * HOUR, 29 * HOUR + 1], [GOOD[3], GOOD[0]], ZONED)
         self.expect(2, {"ann.log": ann, "bob.log": bob}, "best the log conforms", strict=False)
@@ -120,7 +121,7 @@ class Clocks(LogTest):
                                      ("[time |-> event.at, clock_error |-> 0]", *["op=OP who=WHO at=%H:%M:%S"] * 2)):
             idle_times = [40 * 24 * HOUR, 200 * 24 * HOUR] if form == syslog else [2 * HOUR, 8 * HOUR, 20 * HOUR]
             for idle, keys in itertools.product(idle_times, ("", ONE_KEY)):
-                self.write(mapping(LOCK_RULES + keys, fields))
+                self.write(mapping(LOCK_RULES + NOISE + keys, fields))
                 for acquire, exit_code in (0, 0), (3, 1), (7, 0):
                     ann = stamped([new_year + 60 - idle], [TICK], form)
                     ann += stamped([new_year + 60 + acquire, new_year + 61 + acquire], form=form)
@@ -198,14 +199,14 @@ class IgnoredLines(LogTest):
                 self.check(exit_code, "a.log", "--map", "M.tla", "--strict", *options)
 
     def test_declared_noise_does_not_crowd_an_undescribed_line_out_of_the_report(self) -> None:
-        self.write(mapping(LOCK_RULES + 'IgnoredLines == event.who = "cron"'))
+        self.write(mapping(LOCK_RULES + 'IgnoredLines == event.who = "cron"\n' + SKIPS))
         noise = lines("op=OP who=WHO", [("job" + letter, "cron") for letter in "abcdefghijklmnopqrstuvwxyz"] * 2)
         self.expect(0, noise + lines("op=OP who=WHO", GOOD) + "op=steal who=bob from=ann\n",
                     'ignored 1 line with op = "steal"', "ignored 44 more", options=["--show-ignored"])
 
     def test_a_line_that_differs_in_case_or_by_a_blank_is_similar(self) -> None:
         self.write(mapping('Mapping == \\/ Matches(event.text, "^ann took it$") /\\ Acquire("ann")\n'
-                           '           \\/ Matches(event.text, "^ann freed it$") /\\ Release("ann")\n',
+                           '           \\/ Matches(event.text, "^ann freed it$") /\\ Release("ann")\n' + SKIPS,
                            extends="Lock, Kelpie"))
         for last in ("ann freed it ", "Ann freed it"):
             self.expect(2, f"ann took it\nann freed it\n{last}\n", "a.log:3", "[similar-line]")
@@ -225,6 +226,7 @@ class IgnoredLines(LogTest):
         self.expect(0, lines(form, GOOD[:1]) + trace + lines(form, GOOD[1:]), strict=False)
 
     def test_a_header_with_constants_under_log_fields(self) -> None:
+        self.write(mapping(LOCK_RULES + SKIPS))
         header = {"format": "kelpie.trace/1"}
         steps = lines('{"op":"OP","who":"WHO"}', GOOD)
         self.expect(0, json.dumps({"header": header}) + "\n" + steps)
