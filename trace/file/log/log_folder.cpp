@@ -432,16 +432,17 @@ Result<Logs> ListLogs(const std::string& path, const ReaderOptions& options) {
     if (!logs.ok() || !logs->all.empty()) return logs;
   }
   Result<std::vector<std::string>> files = Follower::ListFiles(options.wait, path);
-  if (!files.ok()) return files.TakeError();
-  if (options.ignored_files && std::filesystem::is_directory(path, ignored)) {
-    std::erase_if(*files, [&](const std::string& file) { return MatchesFileName(*options.ignored_files, file); });
-    if (files->empty()) {
+  if (options.ignored_files && (files.ok() || !options.wait) && std::filesystem::is_directory(path, ignored)) {
+    const auto is_ignored = [&](const std::string& file) { return MatchesFileName(*options.ignored_files, file); };
+    if (files.ok()) std::erase_if(*files, is_ignored);
+    if (!files.ok() || files->empty()) {
       return Error{.kind = ErrorKind::kEmptyRun,
                    .place = {.file = path},
-                   .message = "IgnoredFiles matches every log of the folder",
-                   .hint = "narrow its patterns"};
+                   .message = "the folder has no log, or IgnoredFiles matches every log",
+                   .hint = "name the folder that has the logs, or narrow the patterns"};
     }
   }
+  if (!files.ok()) return files.TakeError();
   Logs logs;
   for (std::string& file : *files) {
     Log& log = logs.all.emplace_back(Log{std::move(file), options});
