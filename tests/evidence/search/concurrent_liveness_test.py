@@ -61,13 +61,14 @@ class ConcurrentLiveness(EvidenceTest):
         ends = [{"node": node, "kind": "end"} for node in sorted({event["node"] for event in events}) if has_ended]
         self.write({"Desk.tla": DESK, "Desk.cfg": f"INIT Init NEXT Next CONSTANT Id = {{1}} PROPERTY {properties}\n",
                     "run.jsonl": json_lines(events + ends)})
-        return self.check(exit_code, "run.jsonl", "--spec", "Desk.tla", "--constant", f"Id=1..{ids}", *options)
+        return self.check(exit_code, "run.jsonl", "--spec", "Desk.tla", "--constant", f"Id=1..{ids}", "--order", "causal",
+                          *options)
 
     def test_a_request_that_is_never_served(self):
         self.assertIn("for i = 2", self.decide(1, "Served", requests([1, 2, 3], [1, 3])))
         self.assertIn(": WF_vars(", self.decide(1, "Fair", requests([1, 2, 3], [1, 3])))
         self.decide(0, "Served Fair", requests([1, 2, 3], [1, 2, 3]))
-        self.decide(0, "Served", requests([1, 2, 3], [1, 3]), has_ended=False)
+        self.assertIn("[open-obligation]", self.decide(2, "Served", requests([1, 2, 3], [1, 3]), has_ended=False))
 
     def test_the_last_state_decides_a_run_with_too_many_orders_to_list(self):
         ids = range(1, 301)

@@ -135,7 +135,7 @@ Mapping ==
         for second, exit_code in ((2, 0), (1, 1)):
             self.write({"run/a.log": log_of(["sees a 3"], f"2026-03-01T10:00:0{second}Z "),
                         "run/z.log": log_of(START, "2026-03-01T10:00:02Z ")})
-            self.check(exit_code, "run", "--map", "M.tla", "--max-cuts", "20000")
+            self.check(exit_code, "run", "--map", "M.tla", "--max-cuts", "20000", "--accept-doubt", "equal-times")
 
 
 if __name__ == "__main__":

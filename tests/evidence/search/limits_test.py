@@ -58,7 +58,8 @@ class LimitBeforeTheFirstStep(EvidenceTest):
         """Ignoring all pings would take many minutes."""
         rule = r'(\A i \in 1..300000 : <<i, event.id>> # <<0, "">>) /\ event.op \o "" = "inc" /\ Inc'
         pings = [{"op": "ping", "id": f"p{i}"} for i in range(30_000)]
-        self.write(COUNT, module("M", f"VARIABLE event\nLogFields == <<>>\nMapping == {rule}", "Count"),
+        declarations = 'LogFields == <<>>\nIgnoredLines == event.op = "ping"'
+        self.write(COUNT, module("M", f"VARIABLE event\n{declarations}\nMapping == {rule}", "Count"),
                    {"late.log": json_lines([*pings, {"op": "inc", "id": "a"}]), "none.log": json_lines(pings[:1])})
         self.assertIn("raise it with --seconds", self.check(2, "late.log", "--map", "M.tla", "--seconds", seconds))
         self.assertIn("[unused-mapping]", self.check(3, "none.log", "--map", "M.tla"))

@@ -117,7 +117,8 @@ class ManyObligations(EvidenceTest):
             r"\A s \in Id : db.jobs[s].phase = 1 ~> s \in db.done", r"\A s \in Id : []<>(s \notin DOMAIN table)",
             r"\A s \in Id : [](state[s] = 1 => <><<Finish(s)>>_vars)"])
         before = cpu_seconds()
-        result = self.check_json(0, "run.jsonl", "--spec", "Jobs.tla", "--constant", f"Id=1..{count}")
+        result = self.check_json(2, "run.jsonl", "--spec", "Jobs.tla", "--constant", f"Id=1..{count}")
+        self.assertEqual({doubt["code"] for doubt in result["doubts"]}, {"open-obligation"})
         self.assertLess(cpu_seconds() - before, 10, "advancing all obligations at each step takes minutes")
         first_event = len(events) - 7
         self.assertEqual([[owed["since"] for owed in one["owed"]] for one in result["liveness"]],
