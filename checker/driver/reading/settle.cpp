@@ -193,6 +193,9 @@ class Settlement {
       if (!Violates(in_time) || !ExplainsRejectedLine(in_any_order, in_time)) continue;
       is_any_explained = true;
       TakeDoubt(in_any_order, trace::DoubtKind::kUnusedClock);
+      for (const trace::DoubtKind kind : {trace::DoubtKind::kGuessedNodes, trace::DoubtKind::kPartsAsNodes}) {
+        if (!HasDoubt(in_time, kind)) TakeDoubt(in_any_order, kind);
+      }
       CompareVerdicts(in_any_order, in_time,
                       {trace::DoubtKind::kStampOrder, "no order of the logs conforms; in that of the time stamps"});
     }

@@ -127,7 +127,7 @@ class SharedTime(EvidenceTest):
                                  "(?s)to resolve behind-clock: .*clock_error.*`time`")
                 self.check(2, log, "--map", "M.tla", "--checkpoint", "c")
                 self.check(2, log, "--map", "M.tla", "--resume", "c")
-                self.check(0, log, "--map", "M.tla", *ACCEPT_LATE)
+                self.check(0, log, "--map", "M.tla", *ACCEPT_LATE, "--accept-doubt", "guessed-nodes")
                 self.merge_shards(2, log)
                 self.use(short, remedy, "event.t")
                 self.write(texts)
