@@ -43,6 +43,7 @@ RULES = """Mapping ==
 KEYS = 'Entities == IF event.op = "drain" THEN AllEntities ELSE {event.job}\n'
 DONE = 'EntityDone == stage = "done"\n'
 START = "EntityStart == LineNumber < 9999 /\\ TypeOK\n"
+NOISE = 'IgnoredLines == event.op \\in {"noise", "hello", "ready"}\n'
 END = '[kind |-> IF event.op = "exit" THEN "end" ELSE "step"]'
 
 
@@ -171,7 +172,7 @@ class Keys(EntityTest):
             self.check(3, "t.log", *CHECK, *option)
 
     def test_coverage_and_unused_rules_concern_the_whole_log(self):
-        self.use(KEYS + DONE, ",".join(life("a", 1) + life("b") + ["noise"]))
+        self.use(KEYS + DONE + NOISE, ",".join(life("a", 1) + life("b") + ["noise"]))
         result = self.check_json(2, "t.log", *CHECK, "--strict", "--jobs", "3")
         self.assertEqual(result["coverage"], {"Drain": 0, "Finish": 2, "Lose": 1, "Retry": 1, "Run": 3, "Submit": 2})
         self.assertEqual([doubt["code"] for doubt in result["doubts"]], ["unused-rule"])
@@ -358,7 +359,7 @@ class Memory(EntityTest):
     def test_beyond_the_hashes_of_forgotten_keys_there_is_a_doubt(self):
         keys = keys_of_one_partition(8300)
         self.use(KEYS + START + 'EntityDone == stage = "queued"\n', ",".join(f"{key} submit" for key in keys))
-        self.assertIn("[forgotten-entity]", self.check(0, "t.log", *CHECK, "--max-entities", "640"))
+        self.assertIn("[forgotten-entity]", self.check(2, "t.log", *CHECK, "--max-entities", "640"))
         with open(self.folder / "t.log", "a") as file:
             file.write(log(f"{keys[0]} finish, {keys[5000]} submit"))
         self.assertEqual({failure[0] for failure in self.failures(2, "--max-entities", "640")}, {keys[0], keys[5000]})
@@ -378,7 +379,7 @@ class Order(EntityTest):
         self.write({"logs/api.log": log("a run 1"), "logs/worker.log": log("a submit")})
         self.assertIn("nothing orders this line", self.check(3, "logs", *CHECK))
         self.write({"logs/api.log": log("a submit"), "logs/worker.log": log("b submit")})
-        self.check(0, "logs", *CHECK)
+        self.check(0, "logs", *CHECK, "--order", "causal")
 
     def test_a_file_that_copies_lines_of_another_withdraws_the_verdict(self):
         self.use(KEYS, {"logs/app.log": stamped((0, "a submit"), (3, "a run 1"), (5, "a lose")),
@@ -405,7 +406,7 @@ class Order(EntityTest):
         self.use(KEYS, {"t.log": stamped((9000, "a submit"), (0, "b submit"))})
         self.assertNotIn("time-goes-back", self.check(0, "t.log", *CHECK))
         self.write({"t.log": stamped((2, "a run 1"), (1, "a submit"))})
-        self.assertIn("t.log:2: the time stamp of this line is before", self.check(0, "t.log", *CHECK))
+        self.assertIn("t.log:2: the time stamp of this line is before", self.check(2, "t.log", *CHECK))
         self.check(1, "t.log", *CHECK, "--order", "file")
 
     def test_a_line_that_comes_long_after_its_entity_has_failed_withdraws_the_verdict(self):
@@ -505,12 +506,13 @@ class LongRuns(EntityTest):
         self.assertEqual([failure[0] for failure in self.read_failures()], ["b", "x", "y", "z"])
 
     # The first line of c is the fifth of the log, and that of d the sixth.
-    EARLY = KEYS + "EntityStart == LineNumber <= 5 /\\ TypeOK\n"
+    EARLY = KEYS + NOISE + "EntityStart == LineNumber <= 5 /\\ TypeOK\n"
     PARTS = (log("noise, a finish, x submit, x finish") + "\n", log("c finish, d finish"))
 
     def test_rotation_does_not_renew_the_lines_of_entity_start(self):
         older, newer = self.PARTS
-        for start in (self.EARLY, KEYS + "EntityStart == TypeOK /\\ (LineNumber <= 5 \\/ stage = \"new\")\n"):
+        for start in (self.EARLY,
+                      KEYS + NOISE + "EntityStart == TypeOK /\\ (LineNumber <= 5 \\/ stage = \"new\")\n"):
             self.use(start, {"t.log": older + newer, "logs/t.log.1": older, "logs/t.log": newer})
             for trace in ("t.log", "logs"):
                 self.assertEqual(self.keys(1, trace=trace), ["d", "x"])
@@ -520,7 +522,7 @@ class LongRuns(EntityTest):
             result = run_verb(self.folder, "check", "logs", *CHECK, "--shard", f"{shard}/2", "--json")
             self.write({f"{shard}.json": result.stdout})
         self.assertIn("2 violating, 2 assumed", run_verb(self.folder, "report", "1.json", "2.json").stdout)
-        self.assertIn("[missing-part]", self.check(0, "logs/t.log", *CHECK))
+        self.assertIn("[missing-part]", self.check(2, "logs/t.log", *CHECK))
 
     def test_an_entity_that_began_in_an_unread_part_is_no_violation(self):
         self.use(self.EARLY, {"logs/t.log.2": log("a submit"), "logs/t.log.1": log("noise, " * 6 + "a run 1"),
@@ -531,7 +533,8 @@ class LongRuns(EntityTest):
 
     def test_each_log_of_a_folder_has_its_own_lines_for_entity_start(self):
         older, newer = self.PARTS
-        self.use(self.EARLY, {"l/t.log": older, "l/u.log": log("noise, e finish, noise, f finish")})
+        self.use(self.EARLY, {"l/t.log": older, "l/u.log": log("noise, e finish, noise, f finish")},
+                 '[order |-> "file"]')
         self.assertEqual(self.keys(1, "--checkpoint", "c", trace="l"), ["x"])
         self.write({"l/t.log.1": older, "l/t.log": newer, "l/u.log": log("g finish, h finish")})
         self.assertEqual(self.keys(1, "--resume", "c", trace="l"), ["d", "h", "x"])
@@ -555,7 +558,7 @@ class LongRuns(EntityTest):
 
     def test_following_does_not_renew_the_lines_of_entity_start(self):
         older, newer = self.PARTS
-        for declarations, keys in ((self.EARLY, ["d", "x"]), (KEYS, ["a", "c", "d", "x"])):
+        for declarations, keys in ((self.EARLY, ["d", "x"]), (KEYS + NOISE, ["a", "c", "d", "x"])):
             (self.folder / "t.log.1").unlink(missing_ok=True)
             self.use(declarations, {"t.log": older})
             process = self.follow()
@@ -574,7 +577,8 @@ class LongRuns(EntityTest):
 
         for number, (banner, second) in enumerate(((["hello", "ready"],) * 2, (["hello"] * 300, ["ready"] * 300))):
             parts = [banner + ["a submit", "noise"], second + ["b submit", "a run 1"]]
-            self.use(KEYS, {f"{number}/t.log.1": log(",".join(parts[0])), f"{number}/t.log": log(",".join(parts[1]))})
+            self.use(KEYS + NOISE, {f"{number}/t.log.1": log(",".join(parts[0])),
+                                    f"{number}/t.log": log(",".join(parts[1]))})
             expected = counts(str(number))
             for part, count in ((0, 1), (0, len(banner)), (0, 999), (1, 1), (1, len(banner)), (1, len(banner) + 1)):
                 trace = f"{number}-{part}-{count}/t.log"

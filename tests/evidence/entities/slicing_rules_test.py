@@ -38,7 +38,8 @@ class SlicedRulesTest(EvidenceTest):
         return [json.loads(line)["rules"] for line in output.splitlines()]
 
     def test_lines_asks_the_rules_about_the_key_of_each_line(self):
-        self.write_log(PLAIN, {"op": "run", "id": "a"}, {"op": "boot"}, {"op": "run", "id": 7},
+        self.write_log(PLAIN + '\nIgnoredLines == event.op = "ping"',
+                       {"op": "run", "id": "a"}, {"op": "boot"}, {"op": "run", "id": 7},
                        {"op": "swap", "id": "a", "to": "b"}, {"op": "ping"})
         self.assertEqual(self.listed_rules(), [
             'Run(j = "<this entity>") for the entity a', "Boot", 'Run(j = "<this entity>") for the entity 7',
