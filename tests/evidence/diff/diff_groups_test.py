@@ -125,7 +125,9 @@ class GroupsTest(TillTest):
         [cause] = self.causes()
         self.assertIn("carrier_ms in", cause)
         self.assertIn("total_ms in", " ".join(self.findings()))
-        self.diff(0, *self.accept(cause.replace("median", "median of")))
+        accepted = self.accept(cause.replace("median", "median of"))
+        self.assertIn("[slower-machine]", self.diff(2, *accepted))  # most times contain the slower step
+        self.diff(0, *accepted, "--same-machine")
 
     def test_a_time_with_a_reason_of_its_own_still_fails(self) -> None:
         self.record_both(timed_order(0), timed_order(30, own_ms=10), is_log=True)

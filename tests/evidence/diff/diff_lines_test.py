@@ -146,13 +146,14 @@ class LinesTest(TillTest):
 
     def test_the_doubts_of_each_specification_count_once(self):
         other = {name.replace("Lock", "Door"): text.replace("Lock", "Door") for name, text in LOCK.items()}
-        text = mapping(LOCK_RULES + 'IgnoredLines == event.op = "Acquire"', None, "Door")["M.tla"]
+        text = mapping(LOCK_RULES + 'IgnoredLines == event.op = "note"', None, "Door")["M.tla"]
+        damaged = 'op=note {"a": 1, "b" 2}\n'
         self.write(LOCK, other, mapping(log_fields=None), {"D.tla": text.replace("MODULE M", "MODULE D")},
-                   {f"{side}/{run}/a.log": f"op=acquire who=ann n={side}{run}\nop=release who=ann\nop=Acquire who=ann\n"
+                   {f"{side}/{run}/a.log": f"op=acquire who=ann n={side}{run}\nop=release who=ann\n{damaged}"
                     for side in ("base", "head") for run in range(6)})
         for first, second in ("M.tla", "D.tla"), ("D.tla", "M.tla"):
             with self.subTest(first):
-                self.assertIn("[similar-line]", self.diff(2, "--map", first, "--map", second, "--strict"))
+                self.assertIn("[damaged-line]", self.diff(2, "--map", first, "--map", second))
         self.write({"D.tla": mapping(log_fields=None, extends="Door")["M.tla"].replace("MODULE M", "MODULE D")})
         self.assertEqual(self.result("--map", "M.tla", "--map", "D.tla")["warnings"], self.result(*MAP)["warnings"])
 
