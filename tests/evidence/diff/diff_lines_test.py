@@ -7,7 +7,7 @@ import shutil
 import unittest
 
 from evidence_fixture import LOCK, LOCK_RULES, json_lines, mapping
-from diff.till_fixture import MAP, TillTest
+from diff.till_fixture import MAP, RULES, TillTest
 
 
 class LinesTest(TillTest):
@@ -134,7 +134,9 @@ class LinesTest(TillTest):
         self.assertRegex(self.diff(2, "--strict"), r"7 of the 8 head runs.*\[same-runs\]")
         self.run_verb(0, "diff", "--base", "base", "--save-baseline", "b.jsonl")
         self.run_verb(2, "diff", "--baseline", "b.jsonl", "--head", "head", "--strict")
-        self.assertIn("[same-runs]", self.run_verb(2, "diff", "base/3", "head/3", *MAP, "--strict"))
+        declared = 'IgnoredLines == ~Matches(event.text, "ordered|paid")\n'
+        self.write(mapping(RULES.format("text") + declared, extends="Till, Kelpie"))
+        self.assertIn("[same-runs]", self.run_verb(2, "diff", "base/3", "head/3", *MAP))
 
     def test_runs_without_a_real_clock_may_repeat(self):
         self.write({f"{side}/{i}/t.jsonl": '{"action": "Go", "true_ns": 5}\n'
