@@ -525,6 +525,15 @@ class Doubts(ModelTest):
         self.assert_clean({"a": '{"to": "open"}\n'})
         self.assert_doubt("unknown-cursor", {}, "--simulate", "1")
 
+    def test_a_property_about_the_end_of_a_log_may_have_a_view(self):
+        text = following('Lines("a")')["Kiln.tla"].replace("====", r"""V == l
+All == [](l <= Len(Log) => [](TLCGet("queue") = 1 \/ l > Len(Log)))
+====""")
+        self.write({"Kiln.tla": text, "Kiln.cfg": "INIT Init NEXT Next VIEW V PROPERTY All CHECK_DEADLOCK FALSE"})
+        for last, exit_code in (("shut", 0), ("open", 1)):
+            self.write({"a": json_lines([{"to": "open"}, {"to": last}])})
+            self.explore(exit_code)
+
     def test_check_has_those_that_apply_to_it(self):
         self.write({"t.jsonl": json_lines({"updates": {"heat": heat}} for heat in (1, 2, 3, 0))})
         for files, codes in ((kiln(), []), (kiln(step=updating("!.pot = 1")), ["except-outside-domain"]),
@@ -535,7 +544,8 @@ class Doubts(ModelTest):
             self.assertEqual([one["code"] for one in result["doubts"]], codes)
 
     def test_a_violation_of_another_model_is_in_doubt(self):
-        for code, files in (("unknown-constant", kiln(SAFE + "INVARIANT P CONSTANT top = 9", "Top == 2 P == heat < Top")),
+        misspelt = kiln(SAFE + "INVARIANT P CONSTANT top = 9", "Top == 2 P == heat < Top")
+        for code, files in (("unknown-constant", misspelt),
                             ("model-view", kiln(SAFE + "PROPERTY P VIEW V", "V == heat P == <>(heat = 9)"))):
             with self.subTest(code=code):
                 self.write(files)
