@@ -38,7 +38,7 @@ class DigitIdsTest(EvidenceTest):
         self.assertIn('Deliver(m = "1709826830")', self.check_log(1, log(IDS) + "INFO delivered msg=1709826830\n"))
 
     def test_integers_stay_where_the_constants_have_a_value(self):
-        seen = "Seen == {LogLines[2].msg + 0}\n"
+        seen = "Seen == {LogLines[2].msg + 0}\nIgnoredLines == LineNumber = 1\n"
         self.assertIn("Msg has 1 element", self.check_log(0, "INFO idle msg=12ab\n" + log(["1234"]), seen))
 
     def test_another_mixed_field_is_an_error_with_both_values_and_a_cure(self):

@@ -5,11 +5,12 @@ import resource
 import struct
 import unittest
 
-from evidence_fixture import json_lines, mapping
+from evidence_fixture import LOCK_RULES, json_lines, mapping
 from log_fixture import BAD, GOOD, LogTest, lines, otlp_batch, otlp_record
 
 JSON = '{"op":"OP","who":"WHO"}'
 PYTHON = 'Traceback (most recent call last):\n  File "x.py", line 3, in f\n    %s\nKeyError: 4\n'
+SKIPS = LOCK_RULES + 'OtherLines == "ignored"'
 TRACES = [
     PYTHON % 'unlock(op="release", who=name)',
     PYTHON % 'send({"op": op, "who": w})',
@@ -26,27 +27,31 @@ def zstd_frame(text):
 
 
 class StackTraces(LogTest):
-    """Source code that names an event may still be the doubt similar-line, so these checks are not strict."""
+    """Source code that names an event raises a doubt, which these checks accept. No rule takes it."""
+
+    NO_STEPS = ("--accept-doubt", "continued-line,similar-line")
 
     def expect_text(self, log):
-        self.expect(0, log, "checked 4 events", strict=False)
+        self.expect(0, log, "checked 4 events", strict=False, options=self.NO_STEPS)
 
     def test_between_lines(self):
         for form in (JSON, "10:00:00 INFO op=OP who=WHO"):
             for trace in TRACES:
                 self.expect_text(lines(form, GOOD[:1]) + trace + lines(form, GOOD[1:]))
-            self.expect(1, lines(form, BAD[:3]) + "".join(TRACES) + lines(form, BAD[3:]), '"cy"')
+            self.expect(1, lines(form, BAD[:3]) + "".join(TRACES) + lines(form, BAD[3:]), '"cy"', options=self.NO_STEPS)
 
     def test_between_indented_objects(self):
         self.expect_text("".join(json.dumps({"op": op, "who": who}, indent=2) + "\n" + "".join(TRACES)
                                  for op, who in GOOD))
 
     def test_other_source_lines_of_a_json_log(self):
+        self.write(mapping(SKIPS))
         for trace in ('/app/x.js:3\n    send({"op": op, "who": who});\n    ^\n', 'failed\n    m = {"op": op}\n',
                       "Caused by: LockException: Request{op=release, who=cy}\n"):
             self.expect_text(lines(JSON, GOOD[:1]) + trace + lines(JSON, GOOD[1:]))
 
     def test_in_a_collector(self):
+        self.write(mapping(SKIPS))
         text = lines(JSON, GOOD[:1]) + TRACES[0] + TRACES[1] + lines(JSON, GOOD[1:])
         self.expect_text(json_lines({"log": line, "stream": "stdout"} for line in text.splitlines(True)))
         self.expect_text("".join(f"2026-03-01T10:00:00.{i}Z stdout F {line}"
@@ -108,6 +113,7 @@ class Notations(LogTest):
                      "INFO {'op': 'OP', 'who': 'WHO'}",
                      '{"body":' + json.dumps(JSON) + "}"):
             self.expect(3, lines(form, BAD), "a notation that is not read", "a.log:1")
+        self.write(mapping(SKIPS))
         self.expect(0, "DEBUG op: acquire, who: cy\n" + lines("op=OP who=WHO", GOOD), strict=False)
 
     def test_the_counter_of_the_journal_is_a_number(self):
@@ -117,6 +123,7 @@ class Notations(LogTest):
         self.expect(0, json_lines(entries), "checked 4 events")
 
     def test_control_characters_in_the_first_line(self):
+        self.write(mapping(SKIPS))
         for first in ("ready\a\n", "|\b/\b-\b\n", "\f\n"):
             self.expect(1, first + lines("op=OP who=WHO", BAD), "a.log:5")
 

@@ -148,12 +148,13 @@ class NodeNameTest(EvidenceTest):
         def stamped(*lines: tuple[int, str]) -> str:
             return "".join(f"2026-03-01T10:00:{second:02}Z op={op}\n" for second, op in lines)
 
-        self.write(spec(DOOR), rules(DOOR_RULES + "Hidden == [Shut |-> 1]", "[clock_error |-> 0]"),
+        declared = DOOR_RULES + 'IgnoredLines == event.op = "noise"\n'
+        self.write(spec(DOOR), rules(declared + "Hidden == [Shut |-> 1]", "[clock_error |-> 0]"),
                    {"run/n1.log": stamped((2, "noise"), (1, "noise"), (5, "open"), (3, "open")),
                     "run/n2.log": stamped((4, "noise"))})
         self.assertIn("#2", self.check(0, "run", *CHECK, "--json"))
         texts = [self.check(0, "run", *CHECK), self.run_verb(0, "lines", "run", *CHECK)]
-        self.write(rules(DOOR_RULES, "[clock_error |-> 0]"))
+        self.write(rules(declared, "[clock_error |-> 0]"))
         texts.append(self.check(1, "run", *CHECK))
         self.assertIn("event 5 (n1.log:3)", texts[-1])
         self.assertNotIn("#2", "".join(texts))
@@ -274,11 +275,11 @@ class RepeatOverlapTest(EvidenceTest):
         super().setUp()
         self.write(spec(TERMS), {"a.log": "op=len n=a len=2\nop=len n=a len=2\nop=len n=a len=3\nop=win n=b\n"})
 
-    def doubts(self, steps: str, other_rule: str = "FALSE") -> list[str]:
+    def doubts(self, steps: str, other_rule: str = "FALSE", exit_code: int = 0) -> list[str]:
         self.write(rules(rf"""Mapping == \/ event.op = "len" /\ {steps} /\ term'[event.n] = event.len
            \/ event.op = "win" /\ Win(event.n, 1)
            \/ {other_rule}"""))
-        return re.findall(r"\[overlapping-rules\]", self.check(0, "a.log", *CHECK))
+        return re.findall(r"\[overlapping-rules\]", self.check(exit_code, "a.log", *CHECK))
 
     def test_counts_and_options_are_no_rival_rules(self) -> None:
         for steps in ("Repeat(Tick(event.n), 0, event.len)", "Repeat(Tick(event.n), event.len - 2, 3)",
@@ -293,7 +294,8 @@ class RepeatOverlapTest(EvidenceTest):
 
     def test_a_rule_that_overlaps_with_a_repeat_is_doubted(self) -> None:
         for steps in ("Repeat(Tick(event.n), 0, event.len)", "Repeat(Tick(event.n), 0, 2)"):
-            self.assertTrue(self.doubts(steps, r"""event.op = "len" /\ event.len = 2 /\ Tick("a") /\ term'.a = 9"""))
+            rival = r"""event.op = "len" /\ event.len = 2 /\ Tick("a") /\ term'.a = 9"""
+            self.assertTrue(self.doubts(steps, rival, exit_code=2))
 
 
 class ReportedValueTest(EvidenceTest):
