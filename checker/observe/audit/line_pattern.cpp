@@ -207,8 +207,9 @@ TextPatterns PatternsOfPieces(const PatternPieces& pieces, std::string_view text
 }
 
 constexpr const char* kNameInForm = "<name>";
+constexpr const char* kCodeInForm = "<code>";  // its word follows
 
-bool IsWordInForm(const std::string& part) { return trace::IsLetter(part.front()); }
+bool IsWordInForm(const std::string& part) { return trace::IsLetter(part.front()) || part.starts_with(kCodeInForm); }
 
 }  // namespace
 
@@ -287,7 +288,7 @@ MessageForm FormOfMessage(std::string_view text, const std::set<std::string>& na
     } else if (is_value && has_digit) {
       form.emplace_back(std::ranges::any_of(piece.text, trace::IsLetter) ? "<value>" : "<number>");
     } else {
-      form.push_back(trace::LowerCase(piece.text));
+      form.push_back((is_value ? kCodeInForm : "") + trace::LowerCase(piece.text));
     }
   }
   return form;
@@ -303,7 +304,8 @@ bool HasFormOfStep(const MessageForm& line, const MessageForm& step) {
     std::size_t count = 0;
     for (std::size_t i = 0; i < size; ++i) {
       const bool are_values =
-          line[i].starts_with('<') && step[i].starts_with('<') && (line[i] == kNameInForm || step[i] == kNameInForm);
+          line[i].starts_with('<') && step[i].starts_with('<') &&
+          (line[i] == kNameInForm || step[i] == kNameInForm || IsWordInForm(line[i]) != IsWordInForm(step[i]));
       if (line[i] != step[i] && !are_values)
         count += IsWordInForm(line[i]) && IsWordInForm(step[i]) ? 1 : kOtherWordsMax + 1;
     }

@@ -102,6 +102,14 @@ tla::Span FindPartInRule(const Program& module, ExprId id, const tla::Span& rule
   return found;
 }
 
+// Whether the line fits the pattern up to the end of its first group, which follows a word, as in "Client (\w+)".
+bool BeginsLikeCapture(const LineTest& capture, const LineFields& fields) {
+  const std::size_t begin = capture.pattern.find('(');
+  const std::size_t end = capture.pattern.find(')');
+  if (end == std::string::npos || end < begin || WordsOfPattern(capture.pattern.substr(0, begin)).empty()) return false;
+  return LineTest{capture.field, capture.pattern.substr(0, end + 1)}.Holds(fields);
+}
+
 bool HasAnyWords(const std::string& text, const std::vector<Words>& alternatives) {
   const Words words = WordsOf(text);
   const std::string plain = PlainName(text);
@@ -354,6 +362,14 @@ Resemblance RuleLabels::Resemble(const eval::State& frame, const LineFields& fie
     if (!reason.empty()) return MissOf({branch.rule, {*branch.main_label}}, frame, std::move(reason));
   }
   if (const std::string action = FindNamedAction(fields); !action.empty()) return {"it names the action " + action};
+  for (const Branch& branch : branches_) {
+    const auto begins_like_label = [&](const LineTest& capture) {
+      return branch.main_label && labels_.at(*branch.main_label).text.starts_with(capture.pattern) &&
+             BeginsLikeCapture(capture, fields);
+    };
+    if (std::ranges::any_of(captures_[branch.rule], begins_like_label))
+      return MissOf(branch, frame, "it fits the pattern of a rule up to its first value");
+  }
   for (const Branch& branch : branches_) {
     const std::string values = ValuesIn(branch, frame, fields);
     if (values.empty()) continue;

@@ -129,6 +129,12 @@ class Refusal(PastingTest):
                 self.paste(self.check(3, "log", *CHECK))
                 self.assertRegex(self.check(3, "log", *CHECK), r"(?s)1 such line.*Probable.*false there: .*\[a-z\]")
 
+    def test_a_line_may_begin_like_a_rule_that_has_taken_none(self):
+        self.use(BY_OP + '  \\/ LET m == Captures(event.text, "Client (\\\\w+) left") IN m # <<>> /\\ Release(m[1])\n',
+                 "Lock, Kelpie")
+        self.write({"log": GOOD + "Client bob was kicked\n"})
+        self.assertIn("up to its first value", self.check(3, "log", *CHECK))
+
     def test_many_kinds(self):
         words = ["".join("bcdfghjklm"[int(digit)] for digit in str(i)) for i in range(100, 700)]
         self.use(BY_OP)
