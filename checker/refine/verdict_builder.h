@@ -56,8 +56,8 @@ class VerdictBuilder {
   [[gnu::cold]] static void Fail(CheckResult& result, eval::EvalError error, Where where);
   static void LeaveUndecided(CheckResult& result, std::optional<LimitReached> limit);
   [[gnu::cold]] static void Contradict(CheckResult& result, const std::string& what);
-  // A pass becomes inconclusive if it has a doubt. With `is_strict` it also does for advice and, if it `needs_coverage`,
-  // for an action that was never taken or an invariant that held only vacuously.
+  // A pass becomes inconclusive if it has a doubt. With `is_strict` it also does for advice and, if it
+  // `needs_coverage`, for an action that was never taken or an invariant that held only vacuously.
   static void WeighDoubts(CheckResult& result, bool is_strict, bool needs_coverage);
 
   // --- what does not end the check

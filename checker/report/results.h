@@ -91,7 +91,7 @@ struct CheckCase {
   std::shared_ptr<const RejectedEvent> rejected = {};   // at which the canonical order ended; null: it is not known
   std::shared_ptr<const Divergences> divergences = {};  // what follows the first failure
 
-  std::string obligation_line = {};  // under a mapping: the line of OldestObligation, as it is written
+  std::string obligation_line = {};                  // under a mapping: the line of OldestObligation, as it is written
   std::shared_ptr<const UnknownLines> unknown = {};  // lines that the mapping neither takes nor declares; null: none
 
   // "@" and the instance of the specification; empty if the trace has only one.

@@ -27,7 +27,8 @@ class ReleasedCheckpointTest(EntityTest):
     def test_it_goes_on_with_added_declarations(self):
         for edits in ([("\n====", "\n" + NOISE + "====")],
                       [("\n====", "\n\n\\* no steps\n" + NOISE_IN_LINES + "\n====")],
-                      [("Mapping ==", NOISE + "\nMapping =="), ("VARIABLE event\n", 'VARIABLE event\nOtherLines == "error"\n')],
+                      [("Mapping ==", NOISE + "\nMapping =="),
+                       ("VARIABLE event\n", 'VARIABLE event\nOtherLines == "error"\n')],
                       [("\n====", "\n" + NOISE + "===="), ("<<>>", "[clock_error |-> 0]")]):
             with self.subTest(edits=edits):
                 self.assertIn("325 entities, 7 violating", self.resume(1, *edits))

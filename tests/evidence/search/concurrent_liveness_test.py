@@ -61,8 +61,8 @@ class ConcurrentLiveness(EvidenceTest):
         ends = [{"node": node, "kind": "end"} for node in sorted({event["node"] for event in events}) if has_ended]
         self.write({"Desk.tla": DESK, "Desk.cfg": f"INIT Init NEXT Next CONSTANT Id = {{1}} PROPERTY {properties}\n",
                     "run.jsonl": json_lines(events + ends)})
-        return self.check(exit_code, "run.jsonl", "--spec", "Desk.tla", "--constant", f"Id=1..{ids}", "--order", "causal",
-                          *options)
+        return self.check(exit_code, "run.jsonl", "--spec", "Desk.tla", "--constant", f"Id=1..{ids}",
+                          "--order", "causal", *options)
 
     def test_a_request_that_is_never_served(self):
         self.assertIn("for i = 2", self.decide(1, "Served", requests([1, 2, 3], [1, 3])))

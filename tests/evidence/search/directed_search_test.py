@@ -288,7 +288,8 @@ Next == \E t \in Nat : Wait(t)
     @on_cpu_clock(5)
     def test_the_time_limit_names_the_furthest_event(self, seconds):
         log = "op=other\n" + "op=stop\nop=resume\n" * 3 + "op=holds copy=b entries=3\nop=holds copy=c entries=900000\n"
-        self.write(MIRROR, module("Mirror", 'IgnoredLines == event.op = "other"\n' + MIRROR_RULES + ANY), {"a.log": log})
+        noise = 'IgnoredLines == event.op = "other"\n'
+        self.write(MIRROR, module("Mirror", noise + MIRROR_RULES + ANY), {"a.log": log})
         text = self.check(2, "a.log", "--map", "M.tla", "--seconds", seconds, "--max-cuts", "1000000000")
         self.assertIn(f"the limit seconds ({seconds}) was reached at event 9", text)
         self.assertRegex(text, "checked [78] events")
