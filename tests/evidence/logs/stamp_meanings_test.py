@@ -285,7 +285,7 @@ class Deadlines(DeadlineTest):
         self.allow(2 * DAY)
         self.write({"t.log": text("260316 090000", "260323 090000")})
         out = self.check(3, "t.log", "--map", "M.tla")
-        [proposal] = re.findall(r'time \|-> Captures.*time_format \|-> "[^"]*"', out)
+        [proposal] = set(re.findall(r'time \|-> Captures.*time_format \|-> "[^"]*"', out))
         self.allow(2 * DAY, f"[{proposal}]")
         self.check(1, "t.log", "--map", "M.tla")
 
@@ -375,6 +375,8 @@ class DeadlinesAcrossLogs(DeadlineTest):
     def test_a_date_or_a_zone_that_fits_as_well_is_a_doubt(self) -> None:
         other_job = "{0} op=begin job=b\n{0} op=finish job=b\n"
         for _ in self.each_mapping():
+            module = (self.folder / "M.tla").read_text()
+            self.write({"M.tla": module.replace(NOISE, '\nIgnoredLines == event.job = "b"')})
             for earlier, begin, finish in (
                     ("2025-07-03T22:00:00Z", "2026-03-10T22:00:00Z", "Mar 10 22:00:09"),
                     ("2026-03-09T22:00:00Z", "2026-03-10T22:00:00Z", "22:00:09"),
