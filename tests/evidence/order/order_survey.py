@@ -2,7 +2,8 @@
 
     KELPIE_BIN=DIR PYTHONPATH=.. python3 order_survey.py FIRST_SEED COUNT [--modes file,key] [--examples FOLDER]
 
-Exit codes are written as `with the doubts about a pass accepted/with no flags`. The survey exits with 1 if it finds a difference.
+Exit codes are written as `with the doubts about a pass accepted/with no flags`.
+The survey exits with 1 if it finds a difference.
 """
 
 import argparse

@@ -136,7 +136,8 @@ class SparkStore(StagesTest):
                 with self.subTest(text):
                     self.assertLess(one.returncode, 3, one.stdout)
                     if exit_code != one.returncode:
-                        self.assertRegex(f"{exit_code} {output}", r"(?s)^3 .*whole or with --shard|^2 .*\[continued-line\]")
+                        self.assertRegex(f"{exit_code} {output}",
+                                         r"(?s)^3 .*whole or with --shard|^2 .*\[continued-line\]")
         self.assertGreaterEqual(taken_count, 4)
 
     def test_an_error_beside_a_stack_trace_ends_the_job(self) -> None:
