@@ -2,7 +2,10 @@
 
 import unittest
 
-from diff.till_fixture import MAP, TillTest
+from diff import till_fixture
+from diff.till_fixture import TillTest
+
+MAP = (*till_fixture.MAP, "--show-ignored")
 
 
 class NotationsTest(TillTest):
