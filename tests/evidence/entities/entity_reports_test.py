@@ -226,6 +226,7 @@ class ShardTest(EntityTest):
         self.write({"a.log": json_lines(GOOD), "b.log": json_lines(GOOD[:3]), "c.log": json_lines([line("a", "tick")])})
         self.assertEqual(self.assert_shards_equal_one_run(4, "a.log", *MAP, "--strict"), (0, [0] * 4))
         self.assertEqual(self.assert_shards_equal_one_run(4, "b.log", *MAP, "--strict"), (2, [0] * 4))
+        self.write(mapping(ENTITIES + RULES + 'IgnoredLines == event.op = "tick"', extends="Job"))
         self.assertEqual(self.assert_shards_equal_one_run(2, "c.log", *MAP), (3, [0] * 2))
 
     def test_an_error_in_one_shard_is_that_of_the_log(self):

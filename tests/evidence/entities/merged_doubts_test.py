@@ -14,6 +14,7 @@ RULES = r"""Mapping ==
   \/ event.op = "close" /\ Close
   \/ event.op = "drop" /\ Close
   \/ event.op = "open" /\ event.n = "1" /\ Close
+OtherLines == "ignored"
 """
 JOBS = "abcdefgh"
 # Each job has an excluded line, a late line and an unread field, and only the first job is closed.
@@ -53,7 +54,10 @@ class MergedDoubts(EntityTest):
 
     def test_the_shards_of_a_release_give_the_same_doubts(self) -> None:
         shutil.copytree(Path(__file__).parents[1] / "testdata/released_doubts", self.folder, dirs_exist_ok=True)
-        self.assertEqual(self.merged(), self.check_json(2, *CHECK)["doubts"])
+        # Only a check that has the mapping can print its LogFields as a remedy.
+        merged, whole = ([{**one, "hint": None} if one["code"] == "time-goes-back" else one for one in doubts]
+                         for doubts in (self.merged(), self.check_json(2, *CHECK)["doubts"]))
+        self.assertEqual(merged, whole)
 
     def write_parts(self, declarations: str, *more: dict[str, object]) -> tuple[str, ...]:
         """Writes a rotated log, in which each job has the lines `more` before its end."""
@@ -68,12 +72,12 @@ class MergedDoubts(EntityTest):
 
     def test_the_first_ignored_line_is_in_the_oldest_part(self) -> None:
         check = self.write_parts("", {"op": "ping"})
-        self.assertIn('op = "ping", first a.log.1:3', self.check(0, *check, "--jobs", "1"))
+        self.assertIn('op = "ping", first a.log.1:3', self.check(2, *check, "--jobs", "1", "--show-ignored"))
 
     def test_any_number_of_threads_finds_the_same_doubts_in_several_files(self) -> None:
         check = self.write_parts("", {"op": "Close"}, {"op": "grow", "n": 1, "size": 1}, {"op": "grow", "n": 5})
         one, four = ({(doubt["code"], doubt["key"], doubt["count"])
-                      for doubt in self.check_json(0, *check, "--jobs", jobs)["doubts"]} for jobs in "14")
+                      for doubt in self.check_json(2, *check, "--jobs", jobs)["doubts"]} for jobs in "14")
         self.assertEqual(one, four)
         self.assertLessEqual({"similar-line", "unread-field", "excluded-line"}, {code for code, _, _ in one})
 

@@ -113,7 +113,7 @@ class Notations(LogTest):
                      "INFO {'op': 'OP', 'who': 'WHO'}",
                      '{"body":' + json.dumps(JSON) + "}"):
             self.expect(3, lines(form, BAD), "a notation that is not read", "a.log:1")
-        self.write(mapping(SKIPS))
+        self.write(mapping(LOCK_RULES + 'IgnoredLines == event.text = "DEBUG op: acquire, who: cy"'))
         self.expect(0, "DEBUG op: acquire, who: cy\n" + lines("op=OP who=WHO", GOOD), strict=False)
 
     def test_the_counter_of_the_journal_is_a_number(self):
