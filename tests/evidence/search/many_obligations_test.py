@@ -122,7 +122,7 @@ class ManyObligations(EvidenceTest):
         self.assertLess(cpu_seconds() - before, 10, "advancing all obligations at each step takes minutes")
         first_event = len(events) - 7
         self.assertEqual([[owed["since"] for owed in one["owed"]] for one in result["liveness"]],
-                         [[first_event + i] for i in range(4)] + [[]])  # the next step may still be the action
+                         [[first_event + i] for i in (0, 1, 2, 3, 3)])  # an action is owed of the next step
 
 
 if __name__ == "__main__":
