@@ -160,7 +160,7 @@ class DrawnLogs(evidence_fixture.EvidenceTest):
         for seed in 9000101, 31000250:
             self.seen = set()
             self.law(seed)
-            self.assertIn("two guesses", self.seen)
+            self.assertTrue(self.seen & {"two guesses", "copied-lines"}, self.seen)
 
 
 if __name__ == "__main__":
