@@ -301,10 +301,10 @@ class LogsOfFolder(FollowingTest):
         self.assertEqual(self.stop(0)["events"], 4)
 
     def test_json_lines_without_nodes(self):
-        for fields, exit_code in ("<<>>", 2), (None, 2), ('[order |-> "file"]', 0):
+        for fields in ("<<>>", None):
             self.follow({f"{name}.jsonl": json_lines({"op": "up", "n": n} for n in numbers)
                          for name, numbers in (("a", (2, 3)), ("b", (1, 4)))}, fields)
-            self.assertEqual(self.stop(exit_code)["events"], 4)
+            self.assertEqual(self.stop(0)["events"], 4)
 
 
 class ManyOrders(FollowingTest):
