@@ -107,6 +107,7 @@ class Folders(LogTest):
     def test_parts_that_begin_in_the_same_second(self):
         parts = {"app.1.log": stamped([0], GOOD[1:]), "app.2.log": stamped([0, 1], [GOOD[0], ("tick", "")]),
                  "app.log": stamped([1], GOOD[1:])}
+        self.write(mapping(LOCK_RULES + 'IgnoredLines == event.op = "tick"'))
         self.expect(2, parts, "app.1.log:1", "[late-start]")
         self.expect(1, parts, "app.1.log:1", options=("--accept-doubt", "late-start"))
 
