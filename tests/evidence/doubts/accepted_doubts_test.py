@@ -82,7 +82,7 @@ class AcceptedDoubts(EvidenceTest):
 
         for verb in ("check", "diff"):
             project('["salvaged", "cut-off"]')
-            self.assertIn(MARK, self.run_verb(0, verb))
+            self.assertIn("accepted: cut-off" if verb == "check" else MARK, self.run_verb(0, verb))
             project('"cut-off"', "accept-doubt = []\n")
             self.run_verb(2, verb)
             self.run_verb(0, verb, "--accept-doubt", "cut-off")

@@ -41,12 +41,12 @@ class Doubts(EvidenceTest):
         self.assertEqual((doubt["code"], doubt["file"], doubt["line"]), ("cut-off", "t.jsonl", 3))
         self.assertEqual(result["vacuity"]["unread_fields"], ["cut-off t.jsonl:3"])
 
-    def test_invented_steps_fail_strict(self):
+    def test_invented_steps_are_doubts(self):
         for line, code in (({**STEPS[1], "node": "m", "causes": [["n", 1, 1]]}, "missing-cause"),
                            ({"node": "n", "kind": "lost", "lost_count": 1}, "lost-events")):
             self.write(LOCK, {"t.jsonl": json_lines([*STEPS, line])})
-            self.assertEqual(self.codes(0), [(code, True)])
-            self.assertEqual(self.codes(2, "--strict"), [(code, True)])
+            self.assertEqual(self.codes(2), [(code, True)])
+            self.assertEqual(self.codes(0, "--accept-doubt", code), [(code, False)])
 
     def test_a_header_overrides_no_model_file_silently(self):
         spec = LOCK["Lock.tla"].replace("VARIABLE", "CONSTANT Users\nLax == FALSE\nASSUME Lax \\in BOOLEAN\nVARIABLE")

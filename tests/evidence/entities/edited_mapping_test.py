@@ -54,7 +54,7 @@ class NewCheckpointTest(EntityTest):
         self.assertEqual([(key, line) for key, line, _ in failures], [("b", 3)])
 
     def test_the_module_of_the_patterns_may_be_added(self):
-        self.use(KEYS + DONE, "a submit")
+        self.use("Entities == {event.job}\n" + DONE, "a submit")
         text = (self.folder / "M.tla").read_text().replace(", Kelpie", "")
         self.write({"M.tla": text})
         self.check(0, "t.log", *CHECK, "--checkpoint", "c")

@@ -612,7 +612,7 @@ class Laws(EntityTest):
     def ordinary(self, traces):
         """The keys that the ordinary check rejects, each by itself, with the line within its own trace."""
         checks = json.loads(run_verb(self.folder, "check", *traces, "--map", "One.tla", "--json", "--repairs", "0",
-                                     "--jobs", "1").stdout)["checks"]
+                                     "--jobs", "1", "--accept-doubt", "equal-times").stdout)["checks"]
         self.assertLessEqual({check["verdict"] for check in checks}, {"conforms", "violates"})
         return {Path(check["trace"]).stem: check["event"]["line"] for check in checks
                 if check["verdict"] == "violates"}

@@ -168,7 +168,7 @@ class LaterLinesTest(CauseTest):
     def test_a_line_that_no_step_can_precede_is_a_beginning(self) -> None:
         rules = reports.ENTITIES + reports.START + reports.RULES
         spec = reports.JOB["Job.tla"].replace("size' = n", "size' = size + n")
-        self.write(mapping(rules, extends="Job"), {"Job.tla": spec, "known": reports.TOO_LARGE})
+        self.write(mapping(rules, extends="Job, Kelpie"), {"Job.tla": spec, "known": reports.TOO_LARGE})
         steps = [("open", 5), ("grow", 5), ("close", None), ("open", 1), ("open", 1)]
         result = self.outcome(1, [reports.line("a", op, n) for op, n in steps], *self.ACCEPT)
         self.assertEqual((failed_lines(result), unchecked(result)), ([2, 5], [(3, 1)]))

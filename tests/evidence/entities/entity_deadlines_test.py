@@ -145,7 +145,7 @@ class LineTime(EvidenceTest):
         for own, other in ("created_at", "event_time"), ("case:startdate", "time:timestamp"), ("date", "timestamp"):
             with self.subTest(own=own):
                 write(own, other)
-                self.assertRegex(self.check(0, "t.csv", *CHECK[1:]),
+                self.assertRegex(self.check(2, "t.csv", *CHECK[1:]),
                                  f"t.csv:3: LineTime is the field `{own}`, but `{other}` .*guessed-time")
         lines = [{"created_at": stamp(0), "id": "a", "op": "begin", "event_time": stamp(9)}]
         self.write({"t.log": json_lines(lines)})
@@ -161,7 +161,7 @@ class LineTime(EvidenceTest):
         self.assertNotIn("guessed-time", self.check(1, "t.csv", *CHECK[1:]))
 
     def test_a_line_without_a_stamp_is_an_error_if_a_rule_takes_it(self) -> None:
-        self.write(files(), {"t.log": stamped((0, "begin", "a")) + json_lines([{"op": "noise"}])})
+        self.write(files(), {"t.log": stamped((0, "begin", "a")) + json_lines([{"op": "ping"}])})
         self.check(0, *CHECK)
         self.write({"t.log": stamped((0, "begin", "a")) + json_lines([{"op": "settle", "id": "a"}])})
         self.assertRegex(self.check(3, *CHECK), r"(?s)t.log:2.*no time stamp")

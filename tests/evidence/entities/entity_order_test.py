@@ -39,7 +39,7 @@ class OneKey(EvidenceTest):
     def test_a_late_step_has_a_doubt_until_an_order_is_declared_even_if_both_orders_conform(self) -> None:
         for steps in "11+ann 11-ann 10+ann 11-ann", "12+ann 12-ann 10+bob 11-bob":
             self.expect(2, "<<>>", log(steps))
-            self.assertIn("a.log:3: the time stamp of this line is before", self.check(0, "a.log", "--map", "M.tla"))
+            self.assertIn("a.log:3: the time stamp of this line is before", self.check(2, "a.log", "--map", "M.tla"))
             self.expect(0, TIMES, log(steps))
             self.write(mapping(RULES + ONE_KEY, "[seq |-> LineNumber]", extends="Lock, Kelpie"))
             self.check(0, "a.log", *OPTIONS)

@@ -179,7 +179,8 @@ class BlameLawTest(EvidenceTest):
             count += sum(step[0] == "Count" for step in steps)
             lines.append(log_line(steps, count) | {"host": rng.choice(("n1", "n2")), "at": 1_700_000_000 + number})
         fields = TIMED if form == "nodes" else "<<>>"
-        self.write(mapping(rules_for(events), fields, "Store, Kelpie"), {"run.jsonl": json_lines(lines)})
+        rules = rules_for(events) + '\nIgnoredLines == event.op = "tick"'
+        self.write(mapping(rules, fields, "Store, Kelpie"), {"run.jsonl": json_lines(lines)})
         return "run.jsonl", "--map", "M.tla"
 
     def law(self, seed):
