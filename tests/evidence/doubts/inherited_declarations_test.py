@@ -49,7 +49,8 @@ class InheritedDeclarations(EvidenceTest):
                 self.check(exit_code, "log", "--map", module)
                 self.check(exit_code, "log", "--map", module, "--spec", "Lock.tla")
         self.write({"Child.cfg": LOCK["Lock.cfg"]})
-        self.check(0, "log", "--map", "Grandchild.tla")
+        self.assertIn("M.cfg lists NotAnn", self.check(1, "log", "--map", "Grandchild.tla"))
+        self.check(0, "log", "--map", "Grandchild.tla", "--config", "Child.cfg")
 
     def test_a_module_may_share_some_rules(self):
         self.write(LOCK, mapping('Shared == event.op = "acquire" /\\ Acquire(event.who)'),

@@ -22,7 +22,7 @@ class ReleasedCheckpointTest(EntityTest):
             self.assertIn(old, text)
             text = text.replace(old, new)
         self.write({"PaymentLog.tla": text})
-        return self.check(exit_code, "payments.jsonl", "--map", "PaymentLog.tla", "--resume", "state")
+        return self.check(exit_code, "payments.jsonl", "--map", "PaymentLog.tla", "--resume", "payments.checkpoint")
 
     def test_it_goes_on_with_added_declarations(self):
         for edits in ([("\n====", "\n" + NOISE + "====")],

@@ -74,7 +74,7 @@ class SharedTime(EvidenceTest):
         for duration, end_time in itertools.product((SHORTEST, LONGEST + 1), ({}, {"ts": stamp(999)})):
             holds = ("a", 0, 20), ("b", 1, duration), ("b", 900, 20)
             self.use(holds, fields)
-            banner = json_lines([{"host": "b", "op": "banner", "id": "x"}])
+            banner = json_lines([{"host": "b", "op": "ping", "id": "x"}])
             end = json_lines([{**end_time, "host": "a", "op": "end", "id": "x"}])
             self.write({"all.log": banner + "".join(logs_of(holds).values()) + end})
             self.assert_failures(holds, log="all.log")
