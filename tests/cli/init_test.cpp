@@ -444,7 +444,14 @@ Next == Drop \/ \E job \in Job : Take(job)
 Fine == TRUE
 )",
        "CONSTANT Job = {1, 2}\nINVARIANTS Gone Fine");
-  ExpectMappingFor("op=take job=ja\nop=drop\nop=take job=jb\n", "op=take job=ja\nop=take job=jb\n");
+  const std::string log = "op=take job=ja\nop=drop\nop=take job=jb\n";
+  ASSERT_EQ(Init(log).exit, 0);
+  EXPECT_EQ(CheckLog(log).exit, 3);  // S.cfg still lists an invariant that nothing defines
+  const auto check_by_new_file = [&](const std::string& text) {
+    return Check({Write("log", text), "--spec", Path("S.tla"), "--map", Path("Map.tla"), "--config", Path("Map.cfg")});
+  };
+  EXPECT_EQ(check_by_new_file(log).exit, 0);
+  EXPECT_EQ(check_by_new_file("op=take job=ja\nop=take job=jb\n").exit, 1);
   EXPECT_EQ(Text("Map.cfg"), "INIT Init\nNEXT Next\nCONSTANT Job = {ja, jb}\nINVARIANT Fine\nCONSTANT None = None\n");
 }
 

@@ -91,8 +91,10 @@ void RemoveUnknownNames(const tla::Diagnostics& diagnostics, LoadedModel& model)
   }
   if (unknown.empty()) return;
   model.text = WithoutNames(model.text, unknown);
-  model.repairs.push_back("the model file names " + Listed({unknown.begin(), unknown.end()}) +
-                          ", which the specification does not define; the new model file leaves that out");
+  model.repairs.push_back(
+      "the model file names " + Listed({unknown.begin(), unknown.end()}) +
+      ", which the specification does not define; the new model file leaves that out, but "
+      "inherits the formulas of the old one, so correct them there or name the new one by --config");
 }
 
 void AddBehavior(const resolve::ResolvedSpec& spec, LoadedModel& model) {
