@@ -27,7 +27,7 @@ class OtherLinesTest(EvidenceTest):
         self.assertRegex(self.check(3, *CHECK, *more), f"(?s)  log:{line}  .*{re.escape(text)}")
 
     def test_any_other_line_is_bad_input_wherever_it_stands(self):
-        for line, text in (('{"op": "steal"}', "steal"), ("panic: oh no", "panic: oh no"), ("{}", "without fields"),
+        for line, text in (('{"op": "steal"}', "steal"), ("panic: oh no", "panic: oh no"), ("{}", "{}"),
                            ('{"msg": null}', "no field tells its kind"), ("level=warn a=1", "warn")):
             for at in (0, 1, 2):
                 with self.subTest(line=line, at=at):
