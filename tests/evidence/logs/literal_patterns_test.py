@@ -31,7 +31,8 @@ class LiteralPatterns(EvidenceTest):
 
     def test_each_pattern_searches_its_own_field(self):
         acquire, release = {"m": "1", "k": "0"}, {"m": "0", "k": "2"}
-        self.expect(0, [acquire, release, acquire, {"m": "1", "k": "2"}], field="k")
+        self.expect(0, [acquire, release, acquire, {"m": "3", "k": "2"}], field="k")
+        self.expect(2, [acquire, release, acquire, {"m": "1", "k": "2"}], field="k")  # both rules take the last line
         self.expect(1, [acquire, release, release], field="k")
 
 
