@@ -119,7 +119,7 @@ TEST_F(ConversionTest, AWholeFloatIsAnIntegerWhereItMeetsOne) {
   EXPECT_TRUE(Exits(Mapped(rule, R"({"n":1e0,"t":2.0})"), 1));
   EXPECT_TRUE(Exits(Mapped(rule, "n=1.0 t=1.0\n"), 0));
   EXPECT_TRUE(Exits(Mapped(rule, "{:n 1.0, :t 1.0M}\n"), 0));
-  EXPECT_TRUE(Exits(Mapped(R"(Bump(event.n))", R"({"n":"1.0"})"), 1));
+  EXPECT_TRUE(Exits(Mapped(R"(Bump(event.n))", R"({"n":"1.0"})"), 3, "wrong-kind"));
   EXPECT_TRUE(Exits(Mapped(R"(Name(event.v) /\ event.v = "3.0")", R"({"v":3.0})"), 0));
 }
 

@@ -33,8 +33,9 @@ class TracesTest : public CliTest {
            std::to_string(seq) + R"(,"action":")" + action + "\"" +
            (cause.empty() ? "" : R"(,"causes":[)" + cause + "]") + "}\n";
   }
-  static std::string Header(const std::string& node, int incarnation) {
-    return R"({"header":{"node":")" + node + R"(","incarnation":)" + std::to_string(incarnation) + "}}\n";
+  static std::string Header(const std::string& node, int incarnation, const std::string& nodes = R"(["n1","n2"])") {
+    return R"({"header":{"node":")" + node + R"(","incarnation":)" + std::to_string(incarnation) + R"(,"nodes":)" +
+           nodes + "}}\n";
   }
   void Append(const std::string& name, const std::string& text) const {
     std::ofstream(folder_ / name, std::ios::binary | std::ios::app) << text;
@@ -106,9 +107,11 @@ TEST_F(TracesTest, AViolationWaitsForTheOtherNodes) {
 }
 
 TEST_F(TracesTest, AProcessThatIsStartedAgainGoesOnInItsOwnFile) {
-  Write("run/n1.1.jsonl", Header("n1", 1) + Of("n1", 1, 1, "Up") + R"({"node":"n1","inca)");  // killed while it wrote
+  const std::string nodes = R"(["n1"])";
+  const std::string cut = R"({"node":"n1","inca)";  // killed while it wrote
+  Write("run/n1.1.jsonl", Header("n1", 1, nodes) + Of("n1", 1, 1, "Up") + cut);
   const VerbRun run = Follow("run", [&] {
-    Append("run/n1.2.jsonl", Header("n1", 2) + Of("n1", 2, 1, "Down"));
+    Append("run/n1.2.jsonl", Header("n1", 2, nodes) + Of("n1", 2, 1, "Down"));
     Append("run/n1.2.jsonl", R"({"node":"n1","incarnation":2,"seq":2,"kind":"end"})" + std::string("\n"));
   });
   EXPECT_EQ(run.exit, 0) << run.out << run.err;

@@ -229,7 +229,8 @@ TEST_F(MappingTest, ChangesInAnotherOrder) {
   };
   const std::string rule = R"(Mapping == event.action = "want" /\ Ask(event.who) /\ Len(queue) + 1 = event.at)";
   const std::vector<std::string> lines = {line("a", "c1", 2), line("b", "c2", 1)};
-  const json result = Run(lines, rule, {"--json"}).json();
+  ExpectText(Run(lines, rule), 2, {"[file-order]"});
+  const json result = Run(lines, rule, {"--json", "--order", "causal"}).json();
   EXPECT_EQ(result["verdict"], "conforms") << result.dump(2);
   EXPECT_GT(result["cuts"], 0);
   EXPECT_EQ(Run(lines, rule, {"--assume-order"}).exit, 1);
