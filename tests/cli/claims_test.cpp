@@ -102,7 +102,9 @@ ForSome(Values, Act(_)) == \E element \in Values : Act(element)
 Other(h) == x' \in {0, 1, 2} \ {h} /\ UNCHANGED y
 Jump[h \in {1, 2}] == Other(h)
 Next == \E h \in {1, 2} : Jump[h] \/ ForSome({h}, Other))");
-  EXPECT_EQ(Run(R"({"action":"Next","updates":{"x":"1"}})").exit, 1);
+  const VerbRun run = Run(R"({"action":"Next","updates":{"x":"1"}})");
+  EXPECT_EQ(run.exit, 3);
+  EXPECT_THAT(run.out, HasSubstr("error[wrong-kind]"));
   EXPECT_EQ(Run(R"({"action":"Next","updates":{"x":"1"}})", {"--guards", "z3"}).exit, 2);
 }
 
@@ -181,12 +183,16 @@ TEST_F(Claims, APrimedArgumentIsCompared) {
   ExpectExit(1, R"({"action":"Put","args":{"n":3},"updates":{"x":2}})");
 }
 
-TEST_F(Claims, AValueOfAnotherKindDisagrees) {
+TEST_F(Claims, AValueOfAnotherKindIsBadInput) {
+  const auto expect_refusal = [&](const std::string& line) {
+    ExpectExit(3, line);
+    EXPECT_THAT(Run(line).out, HasSubstr("error[wrong-kind]"));
+  };
   Specify(std::string(kPut) + R"(Next == \E n \in 1..3 : Put(n))");
-  ExpectExit(1, R"({"action":"Put","updates":{"x":"2"}})");
-  ExpectExit(1, R"({"action":"Put","args":["2"]})");
+  expect_refusal(R"({"action":"Put","updates":{"x":"2"}})");
+  expect_refusal(R"({"action":"Put","args":["2"]})");
   Specify("VARIABLES x, y\nInit == y = 0 /\\ x \\in {0, 1}\nNext == UNCHANGED <<x, y>>");
-  ExpectExit(1, R"({"kind":"init","updates":{"x":"1","y":0}})");
+  expect_refusal(R"({"kind":"init","updates":{"x":"1","y":0}})");
 }
 
 TEST_F(Claims, AValueOfAnotherKindDisagreesWithTheStartPredicate) {
@@ -196,11 +202,14 @@ Reset == x' = 0 /\ y' = y
 Next == Reset
 Small == y = 0 /\ x \in {0, 1})");
   EXPECT_EQ(Run(R"({"action":"Reset","reads":{"x":1}})", {"--start", "Small"}).exit, 0);
-  for (const char* event : {R"({"action":"Reset","reads":{"x":"1"}})", R"({"kind":"init","updates":{"x":"1"}})"}) {
+  for (const char* event : {R"({"action":"Reset","reads":{"x":"1"}})", R"({"kind":"init","updates":{"x":2}})"}) {
     const VerbRun run = Run(event, {"--start", "Small"});
     EXPECT_EQ(run.exit, 1) << run.out << run.err;
     EXPECT_THAT(run.out, HasSubstr("no state that satisfies Small"));
   }
+  const VerbRun refused = Run(R"({"kind":"init","updates":{"x":"1"}})", {"--start", "Small"});
+  EXPECT_EQ(refused.exit, 3) << refused.out << refused.err;
+  EXPECT_THAT(refused.out, HasSubstr("error[wrong-kind]"));
 }
 
 TEST_F(Claims, RecheckReadsARepeatedParameterNameAsCheckDoes) {

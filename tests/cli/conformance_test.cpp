@@ -39,10 +39,11 @@ class Conformance : public CliTest {
     CopyTestdata("Stock.tla");
     CopyTestdata("Stock.cfg");
   }
+  // The call and the return of GoodTrace claim nothing, so their `operation` and `outcome` stay unread.
   VerbRun CheckLines(const std::vector<json>& lines) {
     std::string text;
     for (const json& line : lines) text += line.dump() + "\n";
-    return Check({Write("run.jsonl", text), "--json"});
+    return Check({Write("run.jsonl", text), "--json", "--accept-doubt", "unread-event-field"});
   }
 };
 
@@ -107,7 +108,6 @@ INSTANTIATE_TEST_SUITE_P(
     ::testing::Values(Alteration{"InitValue", 1, "/claims/0/updates/0/value", R"({"apple":9,"pear":2})", 1, 5},
                       Alteration{"InitKind", 1, "/claims/0/updates/0/value", R"("none")", 1, 5},
                       Alteration{"StepsLastKind", 7, "/claims/0/steps/1/updates/0/value", R"("none")", 7, 4},
-                      Alteration{"StepUpdateKind", 2, "/claims/0/updates/0/value", R"("one")", 2, 4},
                       Alteration{"InitPath", 1, "/claims/0/updates/0/path", R"(["log"])", 1, 5},
                       Alteration{"StepAction", 2, "/claims/0/action", R"("Empty")", 2, 2},
                       Alteration{"StepGuard", 2, "/claims/0/args/q", "0", 2, 3},
@@ -131,6 +131,15 @@ INSTANTIATE_TEST_SUITE_P(
                       Alteration{"StepsFirst", 7, "/claims/0/steps/0/args/q", "3", 7, 3},
                       Alteration{"StepsLast", 7, "/claims/0/steps/1/updates/0/value/pear", "1", 7, 4}),
     [](const auto& tested) { return tested.param.name; });
+
+TEST_F(Conformance, AStringInThePlaceOfAnIntegerIsBadInput) {
+  std::vector<json> lines = GoodTrace();
+  lines[2]["claims"][0]["updates"][0]["value"] = "one";
+  const VerbRun run = CheckLines(lines);
+  ASSERT_EQ(run.exit, 3) << run.out;
+  EXPECT_EQ(run.json()["diagnostics"][0]["code"], "wrong-kind");
+  EXPECT_EQ(run.json()["failed_at"], 2);
+}
 
 TEST_F(Conformance, AClosedFrameForbidsWhatIsNotListed) {
   std::vector<json> lines = GoodTrace();
@@ -208,8 +217,9 @@ TEST_F(Conformance, UnreadFieldsAreListedButNoTimestamps) {
   std::vector<json> lines = GoodTrace();
   lines[2]["wall_ns"] = 17;
   lines[2]["true_ns"] = 17;
-  const VerbRun run = CheckLines(lines);
-  EXPECT_EQ(run.exit, 0);
+  EXPECT_EQ(CheckLines(lines).exit, 0);
+  const VerbRun run = Check({Path("run.jsonl"), "--json"});  // without accepting the doubt
+  EXPECT_EQ(run.exit, 2);
   EXPECT_EQ(run.json()["vacuity"]["unread_fields"], json::array({"operation", "outcome"}));
 }
 

@@ -117,7 +117,7 @@ TEST_F(EarlyTest, AnAssumedOrderIsFollowedToo) {
       Append("run/n1.1.jsonl", Of("n1", 2, R"("kind":"end")"));
       Append("run/n2.1.jsonl", Of("n2", 2, R"("kind":"end")"));
     };
-    std::vector<std::string> options;
+    std::vector<std::string> options = {"--accept-doubt", "unknown-end"};  // no header lists the nodes
     if (is_assumed) options.emplace_back("--assume-order");
     const VerbRun run = Follow("run", write, options);
     EXPECT_EQ(run.exit, is_assumed ? 1 : 0) << run.out << run.err;
@@ -184,8 +184,8 @@ TEST_F(EarlyTest, AGroupWithoutRoomForItsLastEventIsNotRefuted) {
 TEST_F(EarlyTest, RoomForLossesAloneDecidesNothing) {
   const std::string lost = R"("kind":"lost","lost_count":1)";
   Write("lost.jsonl", Of("a", 1, lost) + Of("a", 2, lost) + Of("a", 3, Shows("Up", "x", 2)));
-  EXPECT_EQ(Run("lost.jsonl").exit, 0);
-  EXPECT_EQ(Run("lost.jsonl", {"--max-open", "1"}).exit, 0);
+  EXPECT_EQ(Run("lost.jsonl", {"--accept-doubt", "lost-events"}).exit, 0);
+  EXPECT_EQ(Run("lost.jsonl", {"--max-open", "1", "--accept-doubt", "lost-events"}).exit, 0);
   Write("lost.jsonl", Of("a", 1, lost) + Of("a", 2, lost) + Of("a", 3, Shows("Up", "x", 9)));
   EXPECT_EQ(Run("lost.jsonl").exit, 1);
   const VerbRun run = Run("lost.jsonl", {"--max-open", "1"});
@@ -197,19 +197,21 @@ TEST_F(EarlyTest, RoomForLossesAloneDecidesNothing) {
 
 // It has the events that were recorded. What a node lost is between its own, wherever the order has the loss.
 TEST_F(EarlyTest, AnAssumedOrderHasRoomForWhatWasLost) {
-  const auto with = [&](const std::string& trace) { return Run(trace, {"--assume-order"}).exit; };
+  const auto with = [&](const std::string& trace, const std::string& doubt) {
+    return Run(trace, {"--assume-order", "--order", "causal", "--accept-doubt", doubt}).exit;
+  };
   const std::string first = Of("a", 1, Shows("Up", "x", 1));
   const std::string cause = R"(,"causes":[["a",1,2]])";
   Write("cause.jsonl", first + Of("b", 1, Shows("Up", "x", 3) + cause));
-  EXPECT_EQ(with("cause.jsonl"), 0);
+  EXPECT_EQ(with("cause.jsonl", "missing-cause"), 0);
   Write("later.jsonl", first + Of("b", 1, Shows("Up", "x", 3)) + Of("b", 2, Shows("Up", "x", 4) + cause));
-  EXPECT_EQ(with("later.jsonl"), 0);
+  EXPECT_EQ(with("later.jsonl", "missing-cause"), 0);
   for (const int shown : {2, 5}) {
     Write("loss.jsonl", Of("a", 1, Shows("Up", "x", shown)) + Of("b", 1, R"("kind":"lost","lost_count":1)"));
-    EXPECT_EQ(with("loss.jsonl"), shown == 2 ? 0 : 1);
+    EXPECT_EQ(with("loss.jsonl", "lost-events"), shown == 2 ? 0 : 1);
   }
   Write("run/a.jsonl", Header("a", R"(,"nodes":["a","b"])") + Of("a", 1, Shows("Up", "x", 2)));
-  EXPECT_EQ(Run("run", {"--salvage", "--assume-order"}).exit, 0);
+  EXPECT_EQ(Run("run", {"--salvage", "--assume-order", "--accept-doubt", "lost-events"}).exit, 0);
 }
 
 // --- one step of several nodes
@@ -221,7 +223,7 @@ TEST_F(EarlyTest, AGroupStandsBehindAllThatPrecedesItsEvents) {
   Write("before.jsonl", Of("b", 1, set) + Of("a", 1, seen) + Of("a", 2, set));
   EXPECT_EQ(Run("before.jsonl").exit, 1);
   Write("behind.jsonl", Of("a", 1, set) + Of("a", 2, seen) + Of("b", 1, set));
-  const VerbRun behind = Run("behind.jsonl");
+  const VerbRun behind = Run("behind.jsonl", {"--order", "causal"});
   EXPECT_EQ(behind.exit, 0) << behind.out;
 }
 

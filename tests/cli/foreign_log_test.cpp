@@ -31,7 +31,10 @@ TEST_F(ForeignLogTest, FieldsOfItsOwnAreArguments) {
   // Exactly as it was written, and no number.
   other = got;
   other.replace(other.find("0.25"), 4, "0.5");
-  EXPECT_EQ(Run(put + "\n" + other + "\n", kRules).json()["events"], 1) << "no rule takes it";
+  const VerbRun untaken = Run(put + "\n" + other + "\n", kRules);
+  EXPECT_EQ(untaken.exit, 3) << "no rule takes it";
+  EXPECT_EQ(untaken.json()["diagnostics"][0]["code"], "other-line") << untaken.out;
+  EXPECT_EQ(untaken.json()["diagnostics"][0]["place"]["line"], 2) << untaken.out;
 }
 
 TEST_F(ForeignLogTest, WhatCannotBeReadIsNamedWithItsPlace) {
@@ -65,8 +68,10 @@ TEST_F(ForeignLogTest, OperationsOfAnotherVocabulary) {
   const VerbRun stale = Run(put + ReturnLine("1", "") + get + ReturnLine("2", R"("val":0)"), kOperations);
   EXPECT_EQ(stale.exit, 1) << stale.out;
   EXPECT_EQ(Run(put + ReturnLine("1", "") + get + ReturnLine("2", R"("val":1)"), kOperations).exit, 0);
-  // No rule takes it: it is no operation of the specification.
-  EXPECT_EQ(Run(put + ReturnLine("1", "") + CallLine("3", "ping", "") + ReturnLine("3", ""), kOperations).exit, 0);
+  // No rule takes it, so the mapping must declare that it is no operation of the specification.
+  const std::string pinged = put + ReturnLine("1", "") + CallLine("3", "ping", "") + ReturnLine("3", "");
+  EXPECT_EQ(Run(pinged, kOperations).exit, 3);
+  EXPECT_EQ(Run(pinged, std::string(kOperations) + "\nIgnoredLines == event.action = \"ping\"").exit, 0);
 }
 
 TEST_F(ForeignLogTest, AnOperatorThatNextLacksIsNoStep) {

@@ -18,11 +18,18 @@ From(n) == x = n /\ [][Inc]_x
 )";
 
 TEST_F(ModelMeaning, TheInitialConditionOfAPropertyIsChecked) {
-  for (const char* property : {"From(0)", "x = 0", "LET start == 0 IN From(start)", "\\A n \\in {0} : From(n)",
-                               "From(0) \\/ From(1)", "x >= 0 => From(0)", "From(0) /\\ WF_x(Inc)"}) {
+  const std::vector<std::pair<std::string, std::vector<std::string>>> properties = {
+      {"From(0)", {}},
+      {"x = 0", {"--accept-doubt", "initial-property"}},
+      {"LET start == 0 IN From(start)", {}},
+      {"\\A n \\in {0} : From(n)", {}},
+      {"From(0) \\/ From(1)", {}},
+      {"x >= 0 => From(0)", {}},
+      {"From(0) /\\ WF_x(Inc)", {"--accept-doubt", "open-obligation"}}};
+  for (const auto& [property, accepted] : properties) {
     SCOPED_TRACE(property);
     Specify(std::string(kCounter) + "Refines == " + property, "PROPERTY Refines");
-    EXPECT_EQ(Run("{\"kind\":\"init\",\"updates\":{\"x\":0}}\n{\"action\":\"Inc\"}").exit, 0);
+    EXPECT_EQ(Run("{\"kind\":\"init\",\"updates\":{\"x\":0}}\n{\"action\":\"Inc\"}", accepted).exit, 0);
     const VerbRun run = Run("{\"kind\":\"init\",\"updates\":{\"x\":5}}\n{\"action\":\"Inc\"}");
     EXPECT_EQ(run.exit, 1);
     EXPECT_THAT(run.out, HasSubstr("Refines"));

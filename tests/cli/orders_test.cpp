@@ -284,7 +284,7 @@ TEST_F(ManyNodes, LostEventsAreBridgedWithinTheirNumber) {
   const auto with = [&](const std::string& lost, int value) {
     Write("run/a.jsonl", "{\"seq\":1,\"action\":\"Up\",\"updates\":{\"x\":1}}\n" + lost +
                              "{\"seq\":9,\"action\":\"Up\",\"updates\":{\"x\":" + std::to_string(value) + "}}\n");
-    return Run();
+    return Run({"--accept-doubt", "lost-events"});
   };
   const std::string two = "{\"seq\":2,\"kind\":\"lost\",\"lost_count\":2}\n";
   EXPECT_EQ(with(two, 2).exit, 0);

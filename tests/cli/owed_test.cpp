@@ -115,8 +115,9 @@ TEST_F(OwedTest, WhatOneOfSeveralWaysOwesIsNoViolation) {
   EXPECT_EQ(run.json()["liveness"][0]["result"], "violated") << run.out;
   EXPECT_EQ(run.json()["limit"]["option"], "a check without --depth-first");
   const std::string lost = R"({"kind":"lost","lost_count":1})";  // 1 was asked, or 3
+  const std::vector<std::string> lossy = {lost, R"({"action":"Do"})", Ask(2), kEnd};
   for (const char* more : {"--assume-order", "--json"})
-    EXPECT_EQ(Run("Quiet", {lost, R"({"action":"Do"})", Ask(2), kEnd}, {"--json", more}).exit, 0);
+    EXPECT_EQ(Run("Quiet", lossy, {"--json", more, "--accept-doubt", "lost-events"}).exit, 0);
   // The call may have had its effect.
   const std::string call = R"({"kind":"call","operation":"o","claims":[{"action":"Ask","args":{"m":1}}]})";
   EXPECT_EQ(Run("AgainAndAgain", {call, Ask(2), kEnd}, {"--json", "--assume-order"}).exit, 0);

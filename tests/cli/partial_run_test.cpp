@@ -47,7 +47,7 @@ TEST_F(PartialRunTest, AListedNodeWithoutAFileIsNamed) {
   EXPECT_NE(run.json()["diagnostics"][0]["place"]["file"].get<std::string>().find("a.jsonl"), std::string::npos);
   EXPECT_EQ(Run("run/a.jsonl").exit, 1) << "one file was asked for, and is judged alone";
   // Somebody else may have added 2.
-  const VerbRun salvaged = Run("run", {"--salvage"});
+  const VerbRun salvaged = Run("run", {"--salvage", "--accept-doubt", "lost-events"});
   EXPECT_EQ(salvaged.exit, 0) << salvaged.out;
   WriteNode("b", Add(2, 1));
   EXPECT_EQ(Run("run").exit, 0);
@@ -64,7 +64,7 @@ TEST_F(PartialRunTest, AFileIsOfTheNodeThatItsEventsName) {
   const VerbRun run = Run("run");
   ASSERT_EQ(run.exit, 3) << run.out;
   EXPECT_EQ(run.json()["diagnostics"][0]["code"], "missing-node") << run.out;
-  EXPECT_EQ(Run("run", {"--salvage"}).exit, 0) << "b may have added 2";
+  EXPECT_EQ(Run("run", {"--salvage", "--accept-doubt", "lost-events"}).exit, 0) << "b may have added 2";
   Write("run/two.jsonl", header + of("b", Add(2, 1)));
   EXPECT_EQ(Run("run").exit, 0);
   // A run that was joined into one file lacks none, though c did nothing.
@@ -107,7 +107,8 @@ TEST_F(PartialRunTest, FromAnyStartAllOrdersAreLookedFor) {
   Write("lost.jsonl", R"({"seq":1,"kind":"lost","lost_count":2})"
                       "\n" +
                           Add(1, 5, R"(,"updates":{"n":20})"));
-  EXPECT_EQ(Run("lost.jsonl", {"--start"}).exit, 0) << Run("lost.jsonl", {"--start"}).out;
+  const VerbRun lossy = Run("lost.jsonl", {"--start", "--accept-doubt", "lost-events"});
+  EXPECT_EQ(lossy.exit, 0) << lossy.out;
 }
 
 TEST_F(PartialRunTest, TheReturnAloneMaySayWhatItWas) {
@@ -135,9 +136,9 @@ TEST_F(PartialRunTest, ClocksThatOrderNothingAreSaid) {
   EXPECT_EQ(Run("run").exit, 1) << "a's event was before b's";
   write("");
   const VerbRun run = Run("run");
-  EXPECT_EQ(run.exit, 0);
+  EXPECT_EQ(run.exit, 2);
   EXPECT_NE(run.out.find("clock_error_ns"), std::string::npos) << run.out;
-  EXPECT_EQ(Run("run", {"--strict"}).exit, 2);
+  EXPECT_EQ(Run("run", {"--accept-doubt", "unused-clock"}).exit, 0);
 }
 
 TEST_F(PartialRunTest, WhereAnOrderIsLookedForUnreadFieldsAreSaidToo) {

@@ -88,7 +88,7 @@ Init == x = 0 /\ y = 0
 R == x = 1 /\ y' = 1 /\ UNCHANGED x
 W == UNCHANGED y /\ )") +
             write + "\nNext == W \\/ R");
-    EXPECT_EQ(Run(kReadBeforeWrite).exit, 0) << write;
+    EXPECT_EQ(Run(kReadBeforeWrite, {"--order", "causal"}).exit, 0) << write;
   }
 }
 
@@ -104,7 +104,7 @@ TEST_F(SureVerdicts, AFileWithoutAHeaderIsWaitedFor) {
     const std::string begin = R"({"node":")" + node + R"(","incarnation":1,"seq":)";
     Write("run/" + node + ".jsonl", begin + R"(1,"action":")" + action + "\"}\n" + begin + "2,\"kind\":\"end\"}\n");
   }
-  const VerbRun run = RunOn(Path("run"), {"--follow"});
+  const VerbRun run = RunOn(Path("run"), {"--follow", "--accept-doubt", "unknown-end"});
   EXPECT_EQ(run.exit, 0) << run.out;
   EXPECT_THAT(RunOn(Path("run"), {"--at", "1"}).out, HasSubstr("refused among the first 1 event:"));
 }

@@ -121,7 +121,7 @@ class WitnessOfOrders : public Believe {
 };
 
 TEST_F(WitnessOfOrders, AnInitEventIsAPlaceAndNoStep) {
-  const VerbRun run = Judge(Write("run.jsonl", init_ + Add("a", 2, 2) + Add("b", 1, 1)));
+  const VerbRun run = Judge(Write("run.jsonl", init_ + Add("a", 2, 2) + Add("b", 1, 1)), {"--order", "causal"});
   EXPECT_EQ(run.exit, 0) << run.out;
   EXPECT_EQ(Judge(Write("run.jsonl", init_ + R"({"node":"a","seq":2,"action":"Add"})")).exit, 0);
   std::vector<std::string> altered = Lines("witness.jsonl");
@@ -133,12 +133,13 @@ TEST_F(WitnessOfOrders, AnInitEventIsAPlaceAndNoStep) {
 }
 
 TEST_F(WitnessOfOrders, WhatNoFileHoldsWasLost) {
-  const VerbRun cause = Judge(Write("run.jsonl", Add("b", 1, 1) + Add("a", 1, 3, R"(,"causes":[["b",0,2]])")));
+  const VerbRun cause = Judge(Write("run.jsonl", Add("b", 1, 1) + Add("a", 1, 3, R"(,"causes":[["b",0,2]])")),
+                              {"--accept-doubt", "missing-cause"});
   EXPECT_EQ(cause.exit, 0) << cause.out;
   Write("run/a.jsonl", R"({"header":{"node":"a","nodes":["a","b"]}})"
                        "\n" +
                            Add("a", 1, 2));
-  const VerbRun salvaged = Judge(Path("run"), {"--salvage"});
+  const VerbRun salvaged = Judge(Path("run"), {"--salvage", "--accept-doubt", "lost-events"});
   EXPECT_EQ(salvaged.exit, 0) << salvaged.out;
 }
 
