@@ -23,9 +23,10 @@ Next == Drain \/ \E amount \in 1..3 : Fill(amount))");
   }
   json BasisOf(const std::string& fill) { return Map(Rules(fill), log_, {"--json"}).json()["basis"]; }
   VerbRun WithLine(const std::string& line, const std::string& more = "") {
-    return Map(Rules(kWhole, more), {line, log_[0], log_[1]}, {"--strict"});
+    return Map(Rules(kWhole, kOpen + more), {line, log_[0], log_[1]}, {"--strict"});
   }
 
+  static constexpr const char* kOpen = "OtherLines == \"ignored\"\n";
   static constexpr const char* kWhole = "Fill(event.by) /\\ waterLevel' = event.state.water_level";
   const std::vector<std::string> log_ = {
       R"({"op": "refill", "by": 2, "caller": "a.go", "state": {"water_level": 2, "up": 5, "gone": null}})",
@@ -103,7 +104,7 @@ TEST_F(BasisTest, AResumedCheckSaysTheSame) {
   std::vector<std::string> lines = {log_[0], R"({"op": "Empty"})", log_[1]};
   lines.resize(40, R"({"op": "size"})");
   const std::string rules =
-      Rules("Fill(event.by) /\\ fills < event.state.up\n           \\/ event.op = \"size\" /\\ Fill(1)");
+      Rules("Fill(event.by) /\\ fills < event.state.up\n           \\/ event.op = \"size\" /\\ Fill(1)", kOpen);
   const json whole = Map(rules, lines, {"--json", "--checkpoint", Path("saved"), "--checkpoint-every", "0"}).json();
   const json resumed = Map(rules, lines, {"--json", "--resume", Path("saved")}).json();
   EXPECT_EQ(whole["vacuity"]["unread_fields"].size(), 2U) << whole;

@@ -155,12 +155,12 @@ TEST_F(LogWordsTest, AComparisonThatIsNeverTrueForItsKindsIsReported) {
                                    {"event.k \\in {7}", R"({"k": "07"})"},
                                    {R"(event.k = "true")", R"({"k": true})"}}) {
     const std::string mapping = std::string("Mapping == IF ") + test + " THEN x # x ELSE Put(1)";
-    EXPECT_TRUE(Gives(Map(mapping, {line}), 0, {"M.tla:4: `" + std::string(test) + "` compares", "[never-equal]"}));
-    EXPECT_TRUE(Gives(Map(mapping, {line}, {"--strict"}), 2));
+    EXPECT_TRUE(Gives(Map(mapping, {line}), 2, {"M.tla:4: `" + std::string(test) + "` compares", "[never-equal]"}));
+    EXPECT_TRUE(Gives(Map(mapping, {line}, {"--accept-doubt", "never-equal"}), 0));
   }
   EXPECT_TRUE(Gives(Map("Mapping == IF event.k = 7 THEN x # x ELSE Put(1)", {R"({"k": "x"})"}, {"--strict"}), 0));
   UseRoles("Label == \"Leader\"");
-  EXPECT_TRUE(Gives(Map(R"(Mapping == Win(event.who) /\ role'[event.who] # "Leader")", {two_leaders_[0]}), 0,
+  EXPECT_TRUE(Gives(Map(R"(Mapping == Win(event.who) /\ role'[event.who] # "Leader")", {two_leaders_[0]}), 2,
                     {"`\"Leader\"` is a string", "[never-equal]"}));
 }
 

@@ -65,6 +65,7 @@ class MappingActionTest : public CliTest {
 };
 
 constexpr const char* kPartly = R"(\E m : Take(m) /\ m.to = event.to /\ m.n = event.n)";
+constexpr const char* kOpen = R"(OtherLines == "ignored")";
 
 TEST_F(MappingActionTest, APartlyKnownArgumentIsExplainedByTheNearestValue) {
   Expect(Run(Send(1) + Send(2) + Recv(2) + Recv(1), kPartly), 0);
@@ -117,7 +118,8 @@ TEST_F(MappingActionTest, APrimedDefinitionIsExplainedByItsFalseConjunct) {
 
 TEST_F(MappingActionTest, AnAbsentFieldIsNamedUnlessTheLineIsForNoRule) {
   const std::string rule = R"(event.ok /\ \E m : Take(m))";
-  Expect(Run("{\"msg\": \"started\"}\n" + Send(1), rule), 0, {"(1 ignored)"});
+  Expect(Run("{\"msg\": \"started\"}\n" + Send(1), rule, R"(IgnoredLines == event.msg = "started")"), 0,
+         {"(1 ignored)"});
   Expect(Run(Send(1) + Recv(1), rule), 3, {"the line has no field ok; it has ", "Map.tla:7"});
   Expect(Run(R"({"op": "send", "to": "b"})"
              "\n",
@@ -185,7 +187,7 @@ TEST_F(MappingActionTest, AModelFileBesideTheMappingMayNameItsDefinitions) {
                           "\n";
   const std::string listed = R"(Listed == {"c"})";
   const std::string config = Write("Map.cfg", std::string(kModel) + "CONSTANT People <- Listed");
-  Expect(Run(log, kPartly, listed), 1, {"Map.cfg was not used"});
+  Expect(Run(log, kPartly, listed), 0, {"model file: ", "Map.cfg"});
   Expect(Run(log, kPartly, listed, {"--config", config}), 0);
   std::filesystem::remove(Path("Post.cfg"));
   Expect(Run(log, kPartly, listed), 0, {"model file: ", "Map.cfg"});
@@ -195,38 +197,41 @@ TEST_F(MappingActionTest, AModelFileBesideTheMappingMayNameItsDefinitions) {
 TEST_F(MappingActionTest, IgnoredLinesAreListedByKind) {
   const std::string tick = "{\"op\": \"tick\"}\n";
   const std::string log = Send(1) + tick + "{\"msg\": 1}\n" + tick + Recv(1);
-  Expect(Run(log, kPartly), 0, {"ignored 3 lines with no rule, first log.jsonl:2"});
+  const std::string all = "IgnoredLines == TRUE";
+  Expect(Run(log, kPartly, all), 0, {"ignored 3 lines with no rule, first log.jsonl:2"});
   for (const auto& options : {std::vector<std::string>{"--show-ignored"}, {"--show-ignored", "--depth-first"}}) {
-    Expect(Run(log, kPartly, "", options), 0,
+    Expect(Run(log, kPartly, all, options), 0,
            {"ignored 2 lines with op = \"tick\", first log.jsonl:2", "ignored 1 line with no op, first log.jsonl:3"});
   }
-  const nlohmann::json kinds = Run(log, kPartly, "", {"--json", "--show-ignored"}).json()["ignored_kinds"];
+  const nlohmann::json kinds = Run(log, kPartly, all, {"--json", "--show-ignored"}).json()["ignored_kinds"];
   ASSERT_EQ(kinds.size(), 2U);
   EXPECT_EQ(kinds[0]["count"], 2);
   EXPECT_EQ(kinds[0]["line"], 2);
   std::string banner;
   for (int i = 0; i < 30; ++i) banner += "{\"op\": " + std::to_string(i) + "}\n";
-  Expect(Run(banner + log, kPartly, "", {"--show-ignored"}), 0,
+  Expect(Run(banner + log, kPartly, kOpen, {"--show-ignored"}), 0,
          {"ignored 2 lines with op = \"tick\"", "ignored 12 more lines of 12 other kinds"});
 }
 
-TEST_F(MappingActionTest, ALineThatAnInnerConditionExcludesIsAWarning) {
+TEST_F(MappingActionTest, ALineThatAnInnerConditionExcludesIsRefusedOrDoubted) {
   const std::string log = Send(1) + "{\"op\": \"tick\"}\n" + Recv(7) + Recv(8) + Recv(1);
   const std::string inner = R"(IF event.n < 4 THEN \E m : Take(m) ELSE FALSE)";
   for (const std::vector<std::string>& options : {std::vector<std::string>(), {"--depth-first"}})
-    Expect(Run(log, inner, "", options), 0,
-           {"warning: ", "log.jsonl:3: ", "`event.n < 4` (Map.tla:7)", "2 such lines"});
-  Expect(Run(log, inner, "", {"--strict"}), 2, {"[excluded-line]"});
-  Expect(Run(log, "FALSE"), 0, {"`FALSE` (Map.tla:7)"});
-  Expect(Run(log, "vars # vars"), 1, {"violated at event 3"});
-  Expect(Run(log, "Little(event.n)", R"(Little(n) == n < 4 /\ \E m : Take(m))", {"--strict"}), 2, {"`n < 4`"});
+    Expect(Run(log, inner, kOpen, options), 2,
+           {"warning: ", "log.jsonl:3: ", "`event.n < 4` (Map.tla:7)", "2 such lines", "[excluded-line]"});
+  Expect(Run(log, inner), 3, {"Probable steps, 2 lines", "false there: event.n < 4"});
+  Expect(Run(log, "FALSE", kOpen), 2, {"`FALSE` (Map.tla:7)"});
+  Expect(Run(log, "vars # vars", kOpen), 1, {"violated at event 3"});
+  Expect(Run(log, "Little(event.n)", std::string(kOpen) + R"( Little(n) == n < 4 /\ \E m : Take(m))"), 2, {"`n < 4`"});
   const std::string outer = R"(event.n < 4 /\ \E m : Take(m))";
-  Expect(Run(log, outer, "", {"--strict"}), 2, {"(3 ignored)", "[similar-line]"});
-  Expect(Run(log, outer, "IgnoredLines == event.n >= 4", {"--strict"}), 0, {"(3 ignored)"});
+  Expect(Run(log, outer, kOpen), 2, {"(3 ignored)", "[similar-line]"});
+  Expect(Run(log, outer, R"(IgnoredLines == event.n >= 4 \/ event.op = "tick")", {"--strict"}), 0, {"(3 ignored)"});
 }
 
 TEST_F(MappingActionTest, ARuleWithoutConditionsIgnoresALineWithNoneOfItsFields) {
-  Write("Map.tla", "---- MODULE Map ----\nEXTENDS Post\nVARIABLE event\nMapping == Send(event.to, event.n)\n====\n");
+  Write("Map.tla",
+        "---- MODULE Map ----\nEXTENDS Post\nVARIABLE event\nMapping == Send(event.to, event.n)\n"
+        "IgnoredLines == event.text = \"starting up\"\n====\n");
   const auto run = [&](const std::string& log) { return Check({Write("log.jsonl", log), "--map", Path("Map.tla")}); };
   Expect(run("starting up\n" + Send(1)), 0, {"ignored 1 line with no rule"});
   Expect(run(Send(1) + "{\"n\": 1}\n"), 3, {"the line has no field to", "the line           {\"n\": 1}"});
@@ -353,7 +358,8 @@ TEST_F(MappingActionTest, ASmallerLogKeepsItsLinesAsTheyAreWritten) {
   const std::string rule = R"(Take([to |-> event.to, n |-> event.n]))";
   const std::string sent = "12:00 " + Send(3);
   const std::string round = Send(1) + sent + "tick\n" + Recv(1) + Recv(3);
-  const VerbRun run = Run(round + round + round + round + round, rule, "", {"--minimize", Path("small")});
+  const VerbRun run = Run(round + round + round + round + round, rule, R"(IgnoredLines == event.text = "tick")",
+                          {"--minimize", Path("small")});
   Expect(run, 1, {"Small"});
   EXPECT_THAT(run.err, HasSubstr(" of 25 events, refused for the same reason"));
   Expect(Check({Path("small/log.jsonl"), "--map", Path("Map.tla")}), 1, {"Small"});
@@ -383,12 +389,12 @@ TEST_F(MappingActionTest, ALogThatGrowsIsFollowedToItsViolation) {
 }
 
 TEST_F(MappingActionTest, ACheckpointKeepsTheStartAndTheExcludedLines) {
-  const std::string more = "VARIABLE first\nLogInit == first = event.from";
+  const std::string more = std::string(kOpen) + "\nVARIABLE first\nLogInit == first = event.from";
   const std::string rule = R"(IF event.n < 4 THEN Take([to |-> "b", n |-> first]) ELSE FALSE)";
   std::string log = "{\"from\": 1}\n" + Recv(9);
   for (int i = 0; i < 40; ++i) log += Send(1);  // a checkpoint lags behind the check
-  Expect(Run(log, rule, more, {"--checkpoint", Path("saved"), "--checkpoint-every", "0"}), 0);
-  Expect(Run(log + Recv(1), rule, more, {"--resume", Path("saved")}), 0, {"log.jsonl:2: ", "`event.n < 4`"});
+  Expect(Run(log, rule, more, {"--checkpoint", Path("saved"), "--checkpoint-every", "0"}), 2);
+  Expect(Run(log + Recv(1), rule, more, {"--resume", Path("saved")}), 2, {"log.jsonl:2: ", "`event.n < 4`"});
 }
 
 }  // namespace kelpie::cli::mapping_action_test

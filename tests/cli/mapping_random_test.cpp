@@ -580,7 +580,7 @@ std::string ModuleOf(const Case& c, Generator& generator, int variant) {
   const std::string rules = variant == 3   ? printer.Distributed(c.branches)
                             : variant == 2 ? printer.Factored(c.formula)
                                            : printer.Text(c.formula);
-  std::string text = "---- MODULE M ----\nEXTENDS S\nVARIABLE event\n";
+  std::string text = "---- MODULE M ----\nEXTENDS S\nVARIABLE event\nIgnoredLines == TRUE\n";
   if (generator.has_own()) text += "VARIABLE last\nLogInit == last = 0\n";
   if (c.call)
     text += "LogFields == IF \"async\" \\in DOMAIN event THEN [node |-> 1, kind |-> \"call\"] ELSE [node |-> 0]\n";
@@ -627,6 +627,8 @@ TEST_F(MappingRandomTest, EveryRewritingHasTheVerdictOfTheOracle) {
       if (variant > 0) files = Respelled(std::move(files), generator);
       Write("S.cfg", "INIT Init\nNEXT Next\nCONSTANT Words = " + files.words);
       std::vector<std::string> args = {Write("log.jsonl", files.log), "--map", Write("M.tla", files.module), "--json"};
+      // The oracle lets any rule that takes a line explain it.
+      args.insert(args.end(), {"--accept-doubt", "overlapping-rules"});
       const std::string& option = options[generator.Below(options.size())];
       if (!option.empty()) args.push_back(option);
       const bool has_witness = c.exit == 0 && option.empty();
