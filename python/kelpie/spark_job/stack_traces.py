@@ -16,6 +16,8 @@ FRAME = re.compile(rb'[ \t]at \S.*(\)|:\d+)\s*$|[ \t]File ".*", line \d|^\s*/\S+
 TRACE_END = re.compile(rb"\s*\.\.\. \d+ [a-z ]+|\s*[~^]+|[^\s={][^={]*")  # what may follow the last frame
 INDENTED = re.compile(rb"\t|  ")
 PREFIXED = re.compile(rb'\{"|\[?\d|\[?(TRACE|DEBUG|INFO|WARN|ERROR|FATAL)|\w+=|[A-Z][a-z]{2} [ \d]\d ')
+KEY = re.compile(rb'(\w+)(?:=|": ?)')
+READ_FIELD = re.compile(rb"\bevent\.(\w+)")
 
 
 def find_stack_traces(lines: Iterable[bytes], ignored: set[int], head_count: int) -> Iterator[tuple[int, int, int]]:
@@ -42,11 +44,16 @@ def find_stack_traces(lines: Iterable[bytes], ignored: set[int], head_count: int
 
 def blank_stack_traces(job: Job, kelpie: Sequence[str], folder: Path, name: str, head_count: int) -> Optional[int]:
     """Overwrites them with spaces, because the checker partitions only records. Returns their number of lines after
-    the head. None: the file has none, or another line then reads differently."""
+    the head. None: the file has none, a rule might take one by its fields, or another line then reads differently."""
     before, _ = run_lines(job, kelpie, folder, name)
     ignored = {line["line"] for line in read_json_lines(before) if line.get("rules") == "ignored"}
+    fields = {one for file, body in job.files.items() if file.endswith(".tla") for one in READ_FIELD.findall(body)}
     with open(folder / name, "r+b") as text:
         found = list(find_stack_traces(text, ignored, head_count))
+        for _, offset, length in found:
+            text.seek(offset)
+            if fields.intersection(KEY.findall(text.read(length))):
+                return None
         for _, offset, length in found:
             text.seek(offset)
             text.write(b" " * length)

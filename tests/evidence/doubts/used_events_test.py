@@ -41,10 +41,13 @@ class UsedEvents(EvidenceTest):
         self.write(REGISTER)
 
     def codes(self, lines, *options):
-        """The doubts of a trace that conforms. --strict has to agree with them."""
+        """The doubts of a trace that conforms if they are accepted. The exit code has to agree with them."""
         self.write({"t.jsonl": json_lines(lines)})
         options = options or ("--spec", "Reg.tla")
-        codes = [doubt["code"] for doubt in self.check_json(0, "t.jsonl", *options)["doubts"] if doubt["fails_strict"]]
+        accept = ("--accept-doubt", "unchecked-claim,unread-event-field,unpaired-return")
+        doubts = self.check_json(0, "t.jsonl", *options, *accept)["doubts"]
+        codes = [doubt["code"] for doubt in doubts if doubt["class"] != "note"]
+        self.check(2 if codes else 0, "t.jsonl", *options)
         self.check(2 if codes else 0, "t.jsonl", *options, "--strict")
         return codes
 
@@ -56,7 +59,8 @@ class UsedEvents(EvidenceTest):
                 self.assertEqual(self.codes(lines), codes, lines)
 
     def test_a_mapping_gets_each_of_several_claims(self):
-        self.write(mapping(RULES.replace("event.op", "event.action"), None, "Reg"))
+        self.write(mapping(RULES.replace("event.op", "event.action") + 'IgnoredLines == event.action = "sync"', None,
+                           "Reg"))
 
         def lines(value, **fields):
             claims = [{"spec": "Disk", "action": "sync"}, {"spec": "Db", "action": "read", "args": {"v": value}}]
@@ -85,7 +89,7 @@ class UsedEvents(EvidenceTest):
 
     def test_a_return_that_log_fields_cannot_read(self):
         fields = '[kind |-> event.ph, operation |-> event.id, outcome |-> CASE event.status = 200 -> "ok"]'
-        self.write(mapping(RULES, fields, "Reg"))
+        self.write(mapping(RULES + 'IgnoredLines == event.ph = "return" \\/ event.op = "ping"', fields, "Reg"))
 
         def operation(number, op, **result):
             return [{"ph": "call", "id": number, "op": op, "v": 1}, {"ph": "return", **result}]

@@ -159,8 +159,10 @@ class PlaceTest(EvidenceTest):
         self.door("")
         self.write({"run/app.log": stamped((1, "opened"), (2, "shut"), (3, "opened")),
                     "run/error.log": stamped((2, "shut"))})
+        text = self.check(2, "run", "--map", "M.tla")
         self.assertIn("Door: another order of the events may avoid the rejection at event 3 (error.log:1); to get a "
-                      "verdict: move the copy", self.check(2, "run", "--map", "M.tla"))
+                      "verdict: resolve copied-lines", text)
+        self.assertIn("to resolve copied-lines: move the copy", text)
 
     def test_strict_tells_unused_rules_from_doubts(self) -> None:
         self.write(LOCK, mapping(r"""Mapping ==

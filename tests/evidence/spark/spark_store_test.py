@@ -106,6 +106,8 @@ class SparkStore(StagesTest):
     def test_a_stack_trace_is_reported_and_is_no_step(self) -> None:
         trace = text_line(30, {"op": "heartbeat"}, "ERROR") + STACK_TRACES[1].replace("pay()", 'log(op="open", id=a0)')
         self.write({"app.log": "".join([*TEXT[:30], trace, *TEXT[30:]])})
+        self.assert_refused("app.log:33: .*continues the record")  # a rule might take it by its fields
+        self.write({"app.log": "".join([*TEXT[:30], trace.replace('op="open", id=a0', ""), *TEXT[30:]])})
         self.run_verb(0, "check", "app.log", *MAP)
         exit_code, output = self.finish(self.partition(piece_bytes=1700))
         self.assertEqual(exit_code, 0, output)
