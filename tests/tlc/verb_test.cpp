@@ -174,7 +174,8 @@ TEST_F(TlcVerb, StepsThatAreWrittenInNextHaveCoverage) {
     EXPECT_EQ(rows("x < 2 /\\ x' = x + 1", model), "Init 1:1; Next 2:2; ");
     EXPECT_EQ(rows("Inc \\/ (x = 2 /\\ x' = 0)", model), "Init 1:1; Next 0:1; Inc 2:2; ");
     EXPECT_EQ(rows("Inc \\/ (x = 7 /\\ x' = 0)", model), "Init 1:1; Next 0:0; Inc 2:2; ");
-    EXPECT_THAT(Explore({"Up"}).out, HasSubstr("never taken: the steps written in Next\n"));
+    EXPECT_THAT(Explore({"Up", "--accept-doubt", "nothing-checked"}).out,
+                HasSubstr("never taken: the steps written in Next\n"));
     EXPECT_EQ(rows("\\E n \\in {1} : Inc", model), "Init 1:1; Inc 2:2; ");
   }
   EXPECT_EQ(rows("x < 2 /\\ x' = x + 1", "SPECIFICATION Inline"), "Init 1:1; Inline 2:2; ");
