@@ -190,7 +190,7 @@ Inv == )") + invariant,
          "INVARIANT Inv");
     const std::string others = Repeat(R"({"node":"c","action":"C"})", 200) + "\n";
     const std::string first = others + R"({"node":"a","action":"A"})" + "\n";
-    EXPECT_EQ(Text(first + R"({"node":"b","action":"B"})").exit, 0) << invariant;
+    EXPECT_EQ(Text(first + R"({"node":"b","action":"B"})", {"--order", "causal"}).exit, 0) << invariant;
     EXPECT_EQ(Text(first + R"({"node":"a","action":"B"})").exit, 1) << invariant;
   }
 }
@@ -211,7 +211,7 @@ VARIABLE event
 Mapping == \/ event.op = "hit" /\ Hit(event.k)
            \/ event.op = "look" /\ )") +
                        GetParam() + "\n====\n");
-    return Result(lines, {"--map", Path("M.tla"), "--max-open", "100", "--repairs", "0"});
+    return Result(lines, {"--map", Path("M.tla"), "--order", "causal", "--max-open", "100", "--repairs", "0"});
   }
 };
 
@@ -290,7 +290,7 @@ Next == Set \/ Need \/ Tick)");
   const std::string trace = R"({"node":"a","action":"Need"})"
                             "\n" +
                             Repeat(R"({"node":"b","action":"Tick"})", 50) + "\n" + R"({"node":"b","action":"Set"})";
-  EXPECT_EQ(Text(trace).exit, 0);
+  EXPECT_EQ(Text(trace, {"--order", "causal"}).exit, 0);
   const VerbRun narrow = Text(trace, {"--max-open", "10"});
   EXPECT_EQ(narrow.exit, 2);
   for (const char* part : {"max-open", "not proved: the search got furthest to event 1", "> x = 1", "log `causes`"})
