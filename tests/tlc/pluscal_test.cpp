@@ -87,9 +87,10 @@ TEST_F(StaleTranslation, IsADoubt) {
   Write("run.jsonl", R"({"action": "take"})"
                      "\n");
   (void)WarningsAfter("free > 0", "free > 2");
-  const VerbRun run = Check({"run.jsonl", "--spec", "Pool.tla", "--strict"});
+  const VerbRun run = Check({"run.jsonl", "--spec", "Pool.tla"});
   EXPECT_EQ(run.exit, 2);
-  EXPECT_THAT(run.out, HasSubstr("stale-translation Pool.tla:14"));
+  EXPECT_THAT(run.out, HasSubstr("in doubt: stale-translation"));
+  EXPECT_THAT(run.out, HasSubstr("warning: Pool.tla:14: the PlusCal algorithm"));
 }
 
 class Translations : public StaleTranslation {
