@@ -430,7 +430,8 @@ TEST_F(Facade, ComparesRunsSetsAndRevisions) {
   const std::string saved = Write("baseline.jsonl", ToBaselineFile(MakeBaseline(base, options).value()));
   const Baseline baseline = LoadBaseline(saved).value();
   EXPECT_TRUE(DiffSets(baseline, base, options).value().findings.empty());
-  EXPECT_EQ(DiffSets(baseline, base, options).value().exit_code(), 2);
+  // Without time stamps, only the paths tell that these are the same runs, and a saved baseline has no paths.
+  EXPECT_EQ(DiffSets(MakeBaseline(base, options).value(), base, options).value().exit_code(), 2);
   EXPECT_FALSE(DiffSets(baseline, head, options).value().findings.empty());
 
   std::string stricter = kLock;
@@ -452,8 +453,8 @@ Mapping == (event.op = "take" /\ Take("a")) \/ (event.op = "give" /\ Give("a"))
 {"action":"y","op":"give","group":"g"}
 )");
   const std::string witness = Path("witness.jsonl");
-  ASSERT_EQ(ExitOfCommand({"check", log, "--map", map, "--witness", witness}), 0);
-  const RecheckResult rechecked = Recheck(witness).value();
+  ASSERT_EQ(ExitOfCommand({"check", log, "--map", map, "--witness", witness, "--accept-doubt", "own-field"}), 0);
+  const RecheckResult rechecked = Recheck(witness, {.accepted_doubts = {"own-field"}}).value();
   EXPECT_EQ(rechecked.outcome, RecheckResult::Outcome::kHolds) << rechecked.message;
   EXPECT_EQ(rechecked.step_count, 2U);
   DiffOptions options;

@@ -125,8 +125,10 @@ TEST_F(LogForms, AClockMayBePairs) {
            seen + R"(["b",1]]})";
   };
   for (const std::string fields : {"", "[node |-> event.node, vclock |-> event.vclock]"}) {
-    EXPECT_TRUE(Exits(Map(lines(""), fields), 0)) << fields;
-    EXPECT_TRUE(Exits(Map(lines(R"(["a",1],)"), fields), 1, "log:2")) << fields;
+    std::vector<std::string> order;
+    if (fields.empty()) order = {"--order", "causal"};
+    EXPECT_TRUE(Exits(Map(lines(""), fields, order), 0)) << fields;
+    EXPECT_TRUE(Exits(Map(lines(R"(["a",1],)"), fields, order), 1, "log:2")) << fields;
   }
   EXPECT_TRUE(Exits(Map(lines(R"(["b",2],)"), "[node |-> event.node, vclock |-> event.vclock]"), 3, "each node once"));
   const std::string tuples = R"({"op":"get","v":0,"id":2,"c":[[["p",1],1],[["p",2],1]]})"
