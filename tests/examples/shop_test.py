@@ -84,9 +84,12 @@ class ShopTest(unittest.TestCase):
                 output = self.kelpie(1, "check", bug, "--map", "ShopLog.tla", "--strict", "--json")
                 self.assert_report_is_true(bug, json.loads(output)["checks"][0])
 
-    def test_regressions_conform(self):
+    def test_regressions_conform_once_their_new_line_is_declared(self):
         self.record("run", "--orders", "12", *(f"--regression={name}" for name in self.service["REGRESSIONS"]))
         self.assertIn("tracking=None", (self.folder / "run/shipping.log").read_text())
+        self.assertIn("2 lines of 1 kind", self.kelpie(3, "check", "run", "--map", "ShopLog.tla"))
+        mapping = self.folder / "ShopLog.tla"
+        mapping.write_text(mapping.read_text().replace("\n====", '\n    \\/ Says("label format is deprecated")\n===='))
         self.kelpie(0, "check", "run", "--map", "ShopLog.tla", "--strict")
 
 

@@ -26,4 +26,10 @@ Mapping ==
   \/ Says("\\+promoted-slave") /\ Promote(Me, atoi(Words("(\\d+) @")[1]))
   \/ Says("-failover-abort") /\ Abort(Me)
   \/ Says("\\+switch-master") /\ Switch(Me, atoi(Words("(\\d+)$")[1]))
+
+IgnoredLines ==
+  \/ Says("^\\S+:X (\\S+ ){4}\\* ")  \* no step has the level "notice"
+  \/ Says("# (oO0\\S+ Redis is starting|Redis version=|Configuration loaded|WARNING|Next failover delay)")
+  \/ Says("# [+-](sdown|odown|tilt) ")  \* Failover lets a sentinel try at any time
+  \/ Says("# \\+(failover-state-|failover-end|selected-slave |config-update-from |set master )")
 =============================================================================
