@@ -110,11 +110,11 @@ class UsedEvents(EvidenceTest):
         self.check(0, *run(0, end, end), "--strict", "--require-end")
         self.assertIn("lists the node b, which has no event", self.check(2, *run(0, end, []), "--require-end"))
         self.assertIn("[silent-node]", self.check(2, *run(0, end, []), "--strict"))
-        self.assertIn("[quiet-node]", self.check(0, *run(0, [], [])))
+        self.assertIn("[quiet-node]", self.check(0, *run(0, [], []), "--strict"))
         self.assertIn("Cleared: pending", self.check(2, *run(9, end, [])))
         hint = "[open-obligation]"
         self.assertIn(hint, self.check(2, *run(9, [], [])))
-        self.assertNotIn(hint, self.check(0, *run(0, [], [])))
+        self.assertNotIn(hint, self.check(0, *run(0, [], []), "--strict"))
         self.check(1, "run/a.jsonl", *run(9, end, [])[1:])
 
 
