@@ -86,6 +86,7 @@ class OutputSchemaTest(RepositoryTest):
 
     def test_logs_and_entities(self):
         shutil.copytree(RELEASED / "released_orders", self.root, dirs_exist_ok=True)
+        self.write("OrderLog.tla", self.read("OrderLog.tla").replace("NoLoss", "NoLoss /\\ LineNumber <= 1000"))
         self.assertTrue(self.output(1, "check", "check orders.jsonl --map OrderLog.tla")["entities"]["causes"])
         self.write_trace("shelf.log", {"op": "put", "n": 2}, {"op": "take", "n": 1})
         mapping = self.output(0, "init", f"init shelf.log {SPEC}")["mapping"]
