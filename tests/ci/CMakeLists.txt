@@ -22,6 +22,8 @@ kelpie_ci_test(ci_explorer_test explorer_test.py)
 kelpie_ci_test(ci_sarif_schema_test validators_test.py SarifSchemaTest)
 kelpie_ci_test(ci_actionlint_test validators_test.py ActionlintTest)
 kelpie_covers(ci_agreement_test PATHS trace/value/doubt_text.cpp)
+kelpie_law(agreement_law_nightly_test OF ci_agreement_test
+  COMMAND ${KELPIE_SYSTEM_PYTHON} -B ${CMAKE_CURRENT_SOURCE_DIR}/agreement_test.py)
 kelpie_covers(ci_explorer_test PATHS checker/driver/page/ checker/refine/way.cpp)
 kelpie_covers(ci_action_test ci_actionlint_test PATHS action.yml command/action.sh kelpie)
 kelpie_covers(ci_actionlint_test PATHS .github/ examples/shop/workflows/)
