@@ -96,7 +96,7 @@ class ExplorerTest(RepositoryTest):
 
     def test_ids_are_short_and_lead_to_their_history(self):
         orders = self.write_shop("run", charged_again=1)
-        self.explore(1, "run", *SHOP)
+        self.explore(1, "run", *SHOP, "--show-ignored")
         order = orders[1]
         self.assertEqual(self.text(".tally"), "run")
         self.assertEqual(self.visible(".step .action"), f'Charge(order = "{order[:8]}~", amount = 1250)')
