@@ -44,7 +44,7 @@ JudgedRun JudgedRuns::Judge(const cluster::SystemOptions& options, const std::st
   std::string problem = directory.Open();
   if (problem.empty()) {
     judged.run = cluster::RunSystem(options, directory);
-    problem = directory.Publish("{}\n");
+    problem = directory.Publish(R"({"format":"kelpie.simulate/1"})");
   }
   if (!problem.empty()) throw std::runtime_error(problem);
   for (const std::string& one : spec.empty() ? SpecsOf(options.system) : std::vector<std::string>{spec}) {

@@ -173,7 +173,7 @@ class StoreTrace : public CliTest {
     const store::OpenedStore opened = store::RocksStore::Open(options);
     EXPECT_EQ(opened.error, "");
     work(*opened.store, witness);
-    EXPECT_EQ(run.Publish("{}\n"), "");
+    EXPECT_EQ(run.Publish(R"({"format":"kelpie.simulate/1"})"), "");
     return Check({Path("run"), "--spec", std::string(kSourceDir) + "/tla/specs", "--json"});
   }
 };

@@ -102,7 +102,7 @@ void Simulate(const cluster::SystemOptions& options, const std::string& folder) 
   cluster::RunDirectory directory({.path = folder, .json_lines = false, .force = true}, cluster::HeaderOf(options));
   ASSERT_EQ(directory.Open(), "");
   (void)cluster::RunSystem(options, directory);
-  ASSERT_EQ(directory.Publish("{}\n"), "");
+  ASSERT_EQ(directory.Publish(R"({"format":"kelpie.simulate/1"})"), "");
 }
 
 TEST(WholeJudgement, IsThatOfWhatChangedInGoodRuns) {

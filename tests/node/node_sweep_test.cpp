@@ -60,7 +60,7 @@ Checked SimulateAndCheck(const cluster::SystemOptions& options, const std::strin
   const cluster::SystemRun run = RunSystem(options, directory);
   const cluster::Summary& summary = run.summary;
   EXPECT_TRUE(run.failure.empty() || options.lease.bug != machines::Bug::kNone) << run.failure;
-  EXPECT_EQ(directory.Publish("{}\n"), "");
+  EXPECT_EQ(directory.Publish(R"({"format":"kelpie.simulate/1"})"), "");
   const std::string command = "cd '" + folder.path() + "' && '" + kBinaryDir + "/bin/kelpie-checker' check run" +
                               (spec.empty() ? "" : " --spec '" + (kSourceDir + ("/tla/specs/" + spec)) + ".tla'") +
                               " --repairs 0 >output 2>&1";
