@@ -69,6 +69,13 @@ std::string FirstProblem(const Json& result) {
   return limit.is_object() ? limit.value("name", "") : "";
 }
 
+bool IsWrongKind(const Json& check) {
+  for (const Json& diagnostic : check.value("diagnostics", Json::array())) {
+    if (diagnostic.at("severity") == "error") return diagnostic.at("code") == "wrong-kind";
+  }
+  return false;
+}
+
 std::string CrashText(const Outcome& outcome) {
   return "exit " + std::to_string(outcome.exit) + ": " + outcome.err.substr(0, outcome.err.find('\n'));
 }
@@ -126,7 +133,7 @@ std::vector<Verdict> Checker::CheckFiles(const Model& model, const Words& option
   for (const Json& check : result.is_object() ? result.value("checks", Json::array()) : Json::array()) {
     const Json& failed_at = check.at("failed_at");
     verdicts.push_back({check.at("verdict").get<std::string>(), failed_at.is_null() ? 0 : failed_at.get<std::size_t>(),
-                        FirstProblem(check)});
+                        FirstProblem(check), IsWrongKind(check)});
   }
   if (verdicts.size() == files.size() && outcome.exit == ExitFor(verdicts)) return verdicts;
   if (files.size() == 1) return {{"crash", 0, CrashText(outcome)}};

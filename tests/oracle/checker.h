@@ -27,7 +27,8 @@ struct Model {
 struct Verdict {
   std::string name;  // as in the JSON of `check`, or "crash" for exit 70, a signal or output that is not JSON
   std::size_t failed_at = 0;
-  std::string detail;  // the limit or the first error
+  std::string detail;          // the limit or the first error
+  bool is_wrong_kind = false;  // the event is rejected, and has a value that its place cannot hold
 };
 
 struct Exploration {

@@ -28,13 +28,15 @@ std::size_t& CounterOf(Totals& totals, Agreement agreement, const Verdict& verdi
   if (agreement == Agreement::kInconclusive) return totals.inconclusive;
   if (agreement == Agreement::kUndecided) return totals.undecided;
   if (verdict.name == "conforms") return totals.conforms;
-  return verdict.name == "violates" ? totals.violates : totals.bad_input;
+  return verdict.name == "violates" || verdict.is_wrong_kind ? totals.violates : totals.bad_input;
 }
 
 }  // namespace
 
 Agreement Classify(const Expectation& expected, const Verdict& verdict) {
   if (verdict.name == "inconclusive") return Agreement::kInconclusive;
+  // The graph has no types. It can only confirm that no step explains the refused event.
+  if (verdict.is_wrong_kind) return Classify(expected, {"violates", verdict.failed_at});
   if (!Allows(expected, verdict)) return Agreement::kDisagrees;
   const bool is_confirmed = verdict.name == "bad_input" ? expected.bad_event != 0 : verdict.name != "evaluation";
   return expected.is_decided() && is_confirmed ? Agreement::kAgrees : Agreement::kUndecided;

@@ -78,6 +78,8 @@ TEST(Walk, IsUndecidedOutsideTheGraph) {
   EXPECT_EQ(Classify(expected, {"conforms"}), Agreement::kUndecided);
   EXPECT_EQ(Classify(expected, {"violates", 3}), Agreement::kUndecided);
   EXPECT_EQ(Classify(expected, {"violates", 1}), Agreement::kDisagrees);
+  EXPECT_EQ(Classify(expected, {"bad_input", 3, "", true}), Agreement::kUndecided);
+  EXPECT_EQ(Classify(expected, {"bad_input", 1, "", true}), Agreement::kDisagrees);
   EXPECT_EQ(Classify(expected, {"crash"}), Agreement::kDisagrees);
 }
 
