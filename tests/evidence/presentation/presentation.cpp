@@ -20,7 +20,12 @@ std::string InQuotes(const std::string& text) { return '"' + text + '"'; }
 std::string MappingWith(const std::string& log_fields) {
   const std::string definition = log_fields.empty() ? "" : "LogFields == " + log_fields;
   return "---- MODULE Map ----\nEXTENDS Lock, Kelpie\nVARIABLE event\n" + definition + R"(
-IgnoredLines == event.op = "beat" \/ Matches(event.text, "    log[.]info")
+IgnoredLines ==
+  \/ event.op = "beat"
+  \/ Matches(event.text, "^$|stdout F $")
+  \/ Matches(event.text, "starting the server")
+  \/ Matches(event.text, "IllegalStateException|at lock[.]Client|[.] 3 more")
+  \/ Matches(event.text, "Traceback|client[.]py|    log[.]info|TimeoutError")
 Mapping ==
   \/ event.op = "acquire" /\ Acquire(event.who)
   \/ event.op = "use" /\ Use(event.who)
