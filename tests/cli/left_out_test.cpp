@@ -31,10 +31,7 @@ class LeftOutTest : public CliTest {
         for (const auto& file : std::filesystem::directory_iterator(Path("run"))) {
           if (file.path().extension() == ".jsonl") Rewrite(file.path(), leave);
         }
-        std::vector<std::string> options = {Path("run"), "--json", "--repairs", "0"};
-        // Only the header of the store brings its own keys and ranges.
-        if (std::string(system) == "store") options.insert(options.end(), {"--accept-doubt", "overridden-model"});
-        const VerbRun run = Check(options);
+        const VerbRun run = Check({Path("run"), "--json", "--repairs", "0"});
         const nlohmann::json result = run.json();
         for (const auto& check : result["checks"]) {
           const std::string verdict = check["verdict"];

@@ -42,10 +42,9 @@ class StoreWitnessTest : public CliTest {
     (void)cluster::RunSystem(options, retold);
     ASSERT_EQ(run.Publish(R"({"format":"kelpie.simulate/1"})"), "");
   }
-  VerbRun Judge(const std::string& spec = node::kStoreWitnessSpec, std::vector<std::string> options = {}) {
+  VerbRun Judge(const std::string& spec = node::kStoreWitnessSpec) {
     const std::string path = std::string(kSourceDir) + "/tla/specs/" + spec + ".tla";
-    options.insert(options.begin(), {Path("run"), "--spec", path, "--json", "--repairs", "0"});
-    return Check(options);
+    return Check({Path("run"), "--spec", path, "--json", "--repairs", "0"});
   }
 };
 
@@ -69,9 +68,7 @@ TEST_F(StoreWitnessTest, EverySystemAgreesWithItsStore) {
       options.lease.seed = seed;
       options.lease.steps = system == "store" ? 800 : 2000;
       Simulate(options);
-      // Only the header of the store brings its own keys and ranges.
-      const VerbRun run =
-          system == "store" ? Judge(node::kStoreWitnessSpec, {"--accept-doubt", "overridden-model"}) : Judge();
+      const VerbRun run = Judge();
       ASSERT_EQ(run.exit, 0) << system << " " << seed << "\n" << run.out.substr(0, 3000) << run.err;
       const json result = run.json();
       EXPECT_GT(result["coverage"]["Call"], 50) << system;

@@ -1,6 +1,7 @@
 #include "checker/driver/constants/header_overrides.h"
 
 #include <algorithm>
+#include <filesystem>
 #include <set>
 #include <string>
 #include <string_view>
@@ -34,6 +35,14 @@ std::set<std::string> OverriddenSwitches(const resolve::Model& model, const trac
   return names;
 }
 
+bool IsShippedFile(const std::string& file) {
+  std::error_code ignored;
+  const std::filesystem::path own = std::filesystem::absolute(file, ignored).parent_path();
+  return std::ranges::any_of(load::ShippedSpecFolders(), [&](const std::string& folder) {
+    return std::filesystem::equivalent(folder, own, ignored);
+  });
+}
+
 }  // namespace
 
 trace::Doubts FindHeaderOverrides(const load::LoadedSpec& loaded, const trace::Header& header,
@@ -59,7 +68,9 @@ trace::Doubts FindHeaderOverrides(const load::LoadedSpec& loaded, const trace::H
     const bool changes_nothing =
         written.ok() ? eval::Equal(written.value(), of_header->second).value_or(false) : replacement.term.has_value();
     if (changes_nothing) continue;
-    add(is_for_exploring ? trace::DoubtKind::kHeaderConstant : trace::DoubtKind::kOverriddenModel,
+    // Where a shipped model file puts a definition in the place of a constant, that is only a fallback.
+    const bool is_fallback = !is_config_named && !replacement.term && IsShippedFile(loaded.config_file);
+    add(is_for_exploring || is_fallback ? trace::DoubtKind::kHeaderConstant : trace::DoubtKind::kOverriddenModel,
         trace::PrintableLine(program.spec->constants[id.index].name + " is " + eval::ShortText(of_header->second) +
                              (written.ok() ? ", not " + eval::ShortText(written.value()) : "")));
   }
