@@ -44,6 +44,7 @@ struct LineTest {
   [[nodiscard]] bool Holds(const LineFields& line) const;
   // In TLA+. `matches`: the name of that operator.
   [[nodiscard]] std::string Text(std::string_view matches) const;
+  // NOLINTNEXTLINE(modernize-use-nullptr): clang-tidy 14 takes the comparison with 0 for one with a pointer
   friend auto operator<=>(const LineTest&, const LineTest&) = default;
 };
 

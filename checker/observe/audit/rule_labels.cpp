@@ -76,8 +76,11 @@ std::string TextOfScalar(const eval::Value& value) {
 std::string ExpressionOfPath(const FieldPath& path) {
   std::string expression = "event";
   for (const eval::Value& name : path.names) {
-    expression = name.is_name() ? FieldExpression(expression, name.symbol().text())
-                                : expression + "[" + TextOfScalar(name) + "]";
+    if (name.is_name()) {
+      expression = FieldExpression(expression, name.symbol().text());
+    } else {
+      expression.append("[").append(TextOfScalar(name)).append("]");
+    }
   }
   return expression;
 }

@@ -149,7 +149,7 @@ class LineTime(EvidenceTest):
                                  f"t.csv:3: LineTime is the field `{own}`, but `{other}` .*guessed-time")
         lines = [{"created_at": stamp(0), "id": "a", "op": "begin", "event_time": stamp(9)}]
         self.write({"t.log": json_lines(lines)})
-        self.assertRegex(self.check(2, *CHECK, "--strict"), "--strict .*guessed-time")
+        self.assertIn("in doubt: guessed-time", self.check(2, *CHECK))
         for own in "timestamp", "time:timestamp", "event_time":
             write(own, "expires")
             self.assertNotIn("guessed-time", self.check(0, "t.csv", *CHECK[1:]))
