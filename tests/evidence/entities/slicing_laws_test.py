@@ -191,6 +191,7 @@ Mapping ==
   \/ event.op = "drop" /\ {pay_rule}
   \/ event.op = "see" /\ now + x[event.id] >= {see}
   \/ event.op = "tick" /\ Tick(event.n)
+IgnoredLines == event.op = "other"
 ====
 """
 CLOCKS = {
