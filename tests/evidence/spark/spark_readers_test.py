@@ -85,6 +85,10 @@ class SparkReaders(StagesTest):
             self.assertEqual([doubt["code"] for doubt in json.loads(single.stdout)["checks"][0]["doubts"]],
                              ["shared-log"], one)
             return "other reading"
+        if (single.returncode, exit_code) == (0, 2):  # nor does it try each of the rules that share a line
+            doubts = json.loads(output)["checks"][0]["doubts"]
+            self.assertEqual({one["code"] for one in doubts if one["class"] == "doubt"}, {"overlapping-rules"}, one)
+            return "other reading"
         self.assertEqual(exit_code, single.returncode, (one, output[-1500:], single.stdout[-1500:]))
         if exit_code < 3:
             self.assertEqual(failures_of(output), failures_of(single.stdout), one)
