@@ -22,6 +22,7 @@ from _pytest import runner
 from .checker import CheckFailed, check
 from .recorder import Recorder
 
+_OWN_FILE = "main.jsonl"  # of the fixture's recorder
 _VIOLATION_EXIT = 1
 _NO_VERDICT_EXIT = 3  # and above
 
@@ -46,10 +47,22 @@ class _Recording:
             if files == self._checked_files:
                 return
             self._checked_files, self._failure = files, None
-            self._reports = [check(self.recorder.folder, *mark.args, cwd=self._test_folder)
-                             for mark in self.item.iter_markers("kelpie")]
+            self._check(is_unused=len(files) > 1 and any(file[:2] == (_OWN_FILE, 0) for file in files))
         except Exception as failure:  # a mock of the test may raise anything
             self._failure = failure
+
+    def _check(self, is_unused: bool) -> None:
+        """An empty log is a doubt, because its writer may have lost lines. The fixture's recorder loses none."""
+        folder = self.recorder.folder
+        aside = folder.with_name(f"{folder.name}-{_OWN_FILE}")
+        if is_unused:
+            (folder / _OWN_FILE).rename(aside)
+        try:
+            self._reports = [check(folder, *mark.args, cwd=self._test_folder)
+                             for mark in self.item.iter_markers("kelpie")]
+        finally:
+            if is_unused:
+                aside.rename(folder / _OWN_FILE)
 
     @property
     def has_violation(self) -> bool:

@@ -323,7 +323,7 @@ class PythonTest(ArchiveTest):
                 global free
                 free = args["Capacity"] if name == "init" else free - min(args.get("n", 0), 4)
                 return {"updates": {"free": free}}
-            serve({"inputs": {"Reserve": ["n"]}}, apply)
+            serve({"inputs": {"Reserve": ["n"]}, "probes": []}, apply)
             """)
         drive = ["kelpie", "drive", "--spec", "specs/Seats.tla", "--runs", "20"]
         self.expect(True, [*drive, "--constant", "Capacity=4", "--", "python3", adapter], "conforms to Seats")
