@@ -16,6 +16,7 @@ SPECS = {"lease": "KelpieLease", "membership": "KelpieClusterMembership", "log":
 # The sites of these two are in code that only the systems ownership and node run.
 NEED_ACTORS = {"target_that_left", "leaves_with_actors"}
 SEARCH = "--strategy random --depth 60"
+SKIPS = "--accept-doubt skipped-input"  # the clean code does not allow all inputs of a run with a bug
 
 
 def planted_bugs(system):
@@ -61,7 +62,7 @@ class ReferenceTest(SystemTest):
         for system, action_count in (("lease", 18), ("membership", 25), ("log", 18)):
             with self.subTest(system):
                 replays = " ".join(map(str, self.write_replays(system).values()))
-                report = self.drive_system(system, f"--replay {replays} {SEARCH} --runs 60")
+                report = self.drive_system(system, f"--replay {replays} {SEARCH} --runs 60 {SKIPS}")
                 self.assertEqual(report["verdict"], "conforms", report["drives"][0]["failure"])
                 self.assertEqual(sum(count > 0 for count in report["drives"][0]["steps"].values()), action_count,
                                  report["drives"][0]["steps"])
