@@ -52,7 +52,7 @@ std::string VerdictOn(const trace::Header& header, const std::function<void(node
   cluster::RunDirectory directory({.path = folder.File("run"), .json_lines = false}, header);
   EXPECT_EQ(directory.Open(), "");
   write(directory);
-  EXPECT_EQ(directory.Publish("{}\n"), "");
+  EXPECT_EQ(directory.Publish(R"({"format":"kelpie.simulate/1"})"), "");
   const int status = std::system(("cd '" + folder.path() + "' && KELPIE_SPECS=specs '" + kBinaryDir +
                                   "/bin/kelpie-checker' check run --repairs 0 >output 2>&1")
                                      .c_str());
