@@ -201,7 +201,8 @@ TextPatterns PatternsOfPieces(const PatternPieces& pieces, std::string_view text
     return last + 1 < pieces.size() ? PatternOfPieces(std::span(pieces).first(last + 2)) : "";
   };
   const std::size_t level = FindLevelPiece(pieces);
-  patterns.of_level = head(level);
+  const bool is_indented = !pieces.empty() && pieces.front().kind == PieceKind::kBlank;
+  patterns.of_level = level == pieces.size() && is_indented ? R"(^\s)" : head(level);
   patterns.of_logger = head(FindLoggerPiece(pieces, level));
   return patterns;
 }
@@ -243,6 +244,19 @@ void AddLabelKeys(const std::string& pattern, std::set<std::string>& keys) {
       --begin;
     if (value != std::string::npos && trace::IsLetter(pattern[value])) keys.insert(pattern.substr(begin, at - begin));
   }
+}
+
+std::vector<std::string> WordsAndValuesOf(std::string_view text) {
+  using Token = trace::LineToken::Kind;
+  std::vector<std::string> words;
+  for (const trace::LineToken& token : trace::TokensOf(ReadablePrefix(text))) {
+    if (token.kind == Token::kTime || token.kind == Token::kKey || token.kind == Token::kMark) continue;
+    for (std::size_t begin = 0, end = 0; begin < token.text.size(); begin = end + 1) {
+      end = std::min(token.text.find_first_of(":/, ", begin), token.text.size());
+      if (end > begin) words.emplace_back(token.text.substr(begin, end - begin));
+    }
+  }
+  return words;
 }
 
 std::vector<std::string> CodesOfText(std::string_view text) {

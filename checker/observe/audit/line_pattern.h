@@ -18,7 +18,8 @@ namespace kelpie::observe {
 struct TextPatterns {
   std::string whole;
   bool has_values = false;  // false: it matches only the text itself
-  // For all lines with its level, and with its level and logger. Empty: the line shows none.
+  // For all lines with its level, and with its level and logger. Empty: the line shows none. Indented lines,
+  // such as those of a stack trace, count as one level.
   std::string of_level = {};
   std::string of_logger = {};
 };
@@ -27,6 +28,9 @@ struct TextPatterns {
 [[nodiscard]] TextPatterns PatternOfText(std::string_view text, const std::set<std::string>& label_keys);
 // Adds the keys whose words a pattern names, as in "op=get".
 void AddLabelKeys(const std::string& pattern, std::set<std::string>& keys);
+
+// All but its times, keys and marks. A value with several parts, such as an address with a port, gives those.
+[[nodiscard]] std::vector<std::string> WordsAndValuesOf(std::string_view text);
 
 // A code is a value that may say what happened: a word in a pair or in quotes, or a small number such as a status.
 // One for each value of the text; empty for a value that is no code.

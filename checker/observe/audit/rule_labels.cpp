@@ -8,7 +8,6 @@
 #include "checker/observe/audit/line_pattern.h"
 #include "checker/value/value_order.h"
 #include "tla/resolve/expr_parts.h"
-#include "trace/value/line_template.h"
 #include "trace/value/text.h"
 
 namespace kelpie::observe {
@@ -383,15 +382,14 @@ Resemblance RuleLabels::Resemble(const eval::State& frame, const LineFields& fie
   return {};
 }
 
-std::set<std::string> RuleLabels::NamesIn(const LineFields& fields, std::size_t rule) const {
-  std::set<std::string> names;
+std::set<std::string> RuleLabels::ValuesRead(const LineFields& fields, std::size_t rule) const {
+  std::set<std::string> values;
   const auto add = [&](std::string_view value, const std::string& pattern) {
     if (value.find(' ') != std::string_view::npos) return;
-    for (const trace::LineToken& token : trace::TokensOf(value)) {
+    for (std::string& word : WordsAndValuesOf(value)) {
       // A word of the pattern itself is one of its alternatives.
-      if (token.text.size() > 1 && std::ranges::any_of(token.text, trace::IsLetter) &&
-          pattern.find(token.text) == std::string::npos)
-        names.emplace(token.text);
+      if (std::ranges::none_of(word, trace::IsLetter) || pattern.find(word) == std::string::npos)
+        values.insert(std::move(word));
     }
   };
   for (const LineTest& capture : captures_[rule]) {
@@ -403,10 +401,10 @@ std::set<std::string> RuleLabels::NamesIn(const LineFields& fields, std::size_t 
   for (const Branch& branch : branches_) {
     for (std::size_t i = 0; branch.rule == rule && i < branch.fields.size(); ++i) {
       const LineField* const field = fields.Find(ExpressionOfPath(*branch.fields[i]));
-      if (field != nullptr && field->is_string) add(field->text, "");
+      if (field != nullptr) add(field->text, field->is_string ? "" : "true|false");
     }
   }
-  return names;
+  return values;
 }
 
 std::vector<Resemblance> RuleLabels::Misses(const eval::State& frame) {

@@ -38,8 +38,8 @@ class RuleLabels {
   // The fields that tell the kind of the line.
   [[nodiscard]] std::vector<std::string> SelectingFields(const eval::State& frame, const LineFields& fields);
   [[nodiscard]] Resemblance Resemble(const eval::State& frame, const LineFields& fields);
-  // The words that the rule reads as values from a line which it takes.
-  [[nodiscard]] std::set<std::string> NamesIn(const LineFields& fields, std::size_t rule) const;
+  // The words and numbers that the rule reads as values from a line which it takes.
+  [[nodiscard]] std::set<std::string> ValuesRead(const LineFields& fields, std::size_t rule) const;
   // For each rule, a condition that keeps the line from it.
   [[nodiscard]] std::vector<Resemblance> Misses(const eval::State& frame);
 

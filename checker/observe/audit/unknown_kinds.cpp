@@ -40,8 +40,10 @@ std::vector<KindEntry> JoinEntries(std::vector<KindEntry> entries) {
   std::vector<KindEntry> joined;
   std::map<std::pair<LineTests, std::string>, std::size_t> places;
   for (KindEntry& entry : entries) {
-    const auto [place, is_new] = places.try_emplace(
-        {entry.tests.empty() ? entry.first->tests : entry.tests, entry.resemblance.reason}, joined.size());
+    const auto [place, is_new] =
+        places.try_emplace({entry.tests.empty() ? entry.first->tests : entry.tests,
+                            entry.resemblance.is_weak && !entry.tests.empty() ? "" : entry.resemblance.reason},
+                           joined.size());
     if (is_new) {
       joined.push_back(std::move(entry));
     } else {
@@ -104,15 +106,29 @@ bool WidenNames(std::vector<KindEntry>& entries, const std::vector<const LineKin
   return !replaced.empty();
 }
 
-// A step has the words that its rule has read as fields without an expression.
-std::set<std::string> NamesOfSteps(const UnknownKinds& run) {
-  std::set<std::string> names;
-  for (const auto& [key, step] : run.steps) {
-    for (const LineField& field : step->fields.all) {
-      if (field.expression.empty()) names.insert(field.name);
+std::set<std::string> NamesAmong(std::set<std::string> values) {
+  std::erase_if(values,
+                [](const std::string& one) { return one.size() < 2 || std::ranges::none_of(one, trace::IsLetter); });
+  return values;
+}
+
+// The longest of the values that the first line of the kind has. Empty if it has none.
+std::string FindReadValue(const LineKind& kind, const std::set<std::string>& values) {
+  std::string longest;
+  for (const LineField& field : kind.fields.all) {
+    for (std::string& word : WordsAndValuesOf(field.text)) {
+      if (word.size() > longest.size() && values.contains(word)) longest = std::move(word);
     }
   }
-  return names;
+  return longest;
+}
+
+void SuspectReadValues(const std::set<std::string>& values, std::vector<KindEntry>& entries) {
+  for (KindEntry& entry : entries) {
+    const std::string value = entry.resemblance.reason.empty() ? FindReadValue(*entry.first, values) : "";
+    if (!value.empty())
+      entry.resemblance = {.reason = "it is new, and rules have read its value " + value, .is_weak = true};
+  }
 }
 
 // The sentence that tells the kind. Null: a label does, or several fields.
@@ -188,11 +204,16 @@ bool IsForDebugging(const LineTest& source) {
   return text.find("debug") != std::string::npos || text.find("trace") != std::string::npos;
 }
 
-// A level or logger that has several kinds of line probably has more, which only other runs show.
+// A level or logger that has several kinds of line probably has more, which only other runs show. If it writes about
+// what the rules read, one of those may be a step.
 std::vector<KindList::Condition> ChooseConditions(const std::vector<KindEntry>& entries,
-                                                  const std::vector<const LineKind*>& kept) {
+                                                  std::vector<const LineKind*> kept,
+                                                  const std::set<std::string>& values) {
+  constexpr std::size_t kDigitsByChanceMax = 2;
   std::map<LineTest, std::set<LineTests>> sources;
   for (const KindEntry& entry : entries) {
+    const std::string value = FindReadValue(*entry.first, values);
+    if (value.size() > kDigitsByChanceMax || std::ranges::any_of(value, trace::IsLetter)) kept.push_back(entry.first);
     for (const LineTest& source : entry.first->sources) sources[source].insert(entry.tests);
   }
   std::erase_if(sources, [&](const auto& source) {
@@ -256,6 +277,7 @@ void UnknownKinds::operator+=(const UnknownKinds& other) {
     std::shared_ptr<const LineKind>& known = steps.try_emplace(key, added).first->second;
     if (IsEarlierKind(*added, *known)) known = added;
   }
+  values.insert(other.values.begin(), other.values.end());
 }
 
 void UnknownKinds::ResetCounts() {
@@ -263,13 +285,13 @@ void UnknownKinds::ResetCounts() {
   for (auto& [key, known] : kinds) known.count = 0;
 }
 
-KindList ListKinds(std::span<const UnknownKinds* const> runs) {
+KindList ListKinds(std::span<const UnknownKinds* const> runs, bool is_addition) {
   KindList list;
   std::vector<KindEntry> entries;
   std::map<std::string, const LineKind*> steps;
-  std::set<std::string> names;
+  std::set<std::string> values;
   for (std::size_t run = 0; run < runs.size(); ++run) {
-    names.merge(NamesOfSteps(*runs[run]));
+    values.insert(runs[run]->values.begin(), runs[run]->values.end());
     std::uint64_t listed_count = 0;
     for (const auto& [key, known] : runs[run]->kinds) {
       entries.push_back(
@@ -284,8 +306,10 @@ KindList ListKinds(std::span<const UnknownKinds* const> runs) {
   for (const auto& [key, step] : steps) kept.push_back(step);
   std::ranges::stable_sort(kept, [](const LineKind* a, const LineKind* b) { return IsEarlierKind(*a, *b); });
   std::ranges::stable_sort(entries, IsEarlierEntry);
+  const std::set<std::string> names = NamesAmong(values);
   const std::map<LineTests, std::vector<KindEntry*>> groups = GroupSentences(names, entries);
   SuspectFormsOfSteps(kept, names, entries);
+  if (is_addition) SuspectReadValues(values, entries);
   SuspectCoveringEntries(kept, entries);
   for (const auto& [tests, group] : groups) KeepConstantCodes(group, names, kept);
   for (KindEntry& entry : entries) {
@@ -294,7 +318,7 @@ KindList ListKinds(std::span<const UnknownKinds* const> runs) {
   }
   while (WidenNames(list.others, kept)) {
   }
-  list.conditions = ChooseConditions(list.others, kept);
+  list.conditions = ChooseConditions(list.others, kept, values);
   list.others = JoinEntries(std::move(list.others));
   list.probable = JoinEntries(std::move(list.probable));
   std::ranges::stable_sort(list.probable, {}, [](const KindEntry& entry) { return entry.resemblance.is_weak; });

@@ -1,7 +1,7 @@
 // The lines that a mapping neither takes nor declares, by kind, and the conditions that would declare them.
 //
 //   unknown.Add(kind, {path, line}, index);
-//   const KindList list = ListKinds({&unknown, &of_another_run});
+//   const KindList list = ListKinds({&unknown, &of_another_run}, false);
 //
 // No condition of the list is true of the first line of a kind of step, or of a kind that resembles one.
 #pragma once
@@ -9,6 +9,7 @@
 #include <cstdint>
 #include <map>
 #include <memory>
+#include <set>
 #include <span>
 #include <string>
 #include <vector>
@@ -20,6 +21,7 @@ namespace kelpie::observe {
 
 struct UnknownKinds {
   static constexpr std::size_t kKindsMax = 5'000;  // of unknown lines, and of steps
+  static constexpr std::size_t kValuesMax = 100'000;
 
   struct Counted {
     std::shared_ptr<const LineKind> kind;
@@ -35,6 +37,7 @@ struct UnknownKinds {
   // Both by LineKind::Key. Lines that were only counted have no kind.
   std::map<std::string, Counted> kinds = {};
   std::map<std::string, std::shared_ptr<const LineKind>> steps = {};
+  std::set<std::string> values = {};  // that rules have read from steps
 
   [[nodiscard]] bool empty() const { return first_lines.empty(); }
   // `kind` may be null.
@@ -64,7 +67,8 @@ struct KindList {
   std::uint64_t unlisted_count = 0;   // lines beyond the limit on kinds
 };
 
-// The list points into the runs, which have one mapping.
-[[nodiscard]] KindList ListKinds(std::span<const UnknownKinds* const> runs);
+// The list points into the runs, which have one mapping. `is_addition`: that mapping declares lines already. A kind is
+// then new, and so may be a step if it has any value that rules have read. In a first list most such kinds are noise.
+[[nodiscard]] KindList ListKinds(std::span<const UnknownKinds* const> runs, bool is_addition);
 
 }  // namespace kelpie::observe

@@ -75,16 +75,12 @@ LineKind UnknownLineAudit::KindOf(const Line& line) {
 }
 
 void UnknownLineAudit::NoteStep(const Line& line, std::size_t rule) {
-  if (found_.steps.size() >= UnknownKinds::kKindsMax) return;
   LineKind kind = KindOf(line);
+  if (found_.values.size() < UnknownKinds::kValuesMax) found_.values.merge(Labels().ValuesRead(kind.fields, rule));
+  if (found_.steps.size() >= UnknownKinds::kKindsMax) return;
   kind.rule = rule;
   std::string key = kind.Key();
   key.resize(key.rfind('\0'));
-  // Half of the table is kept for further kinds, whatever their names.
-  for (const std::string& name : Labels().NamesIn(kind.fields, rule)) {
-    kind.fields.all.push_back({.name = name});
-    if (found_.steps.size() < UnknownKinds::kKindsMax / 2) key += " " + name;
-  }
   const auto [known, is_new] = found_.steps.try_emplace(std::move(key));
   if (is_new) known->second = std::make_shared<const LineKind>(std::move(kind));
 }

@@ -141,7 +141,9 @@ std::string KindListText(const RunsOfMapping& runs) {
   std::vector<const observe::UnknownKinds*> kinds;
   kinds.reserve(runs.size());
   for (const UnknownLines* const run : runs) kinds.push_back(&run->kinds);
-  const observe::KindList list = observe::ListKinds(kinds);
+  const UnknownLines& run = *runs.front();
+  const resolve::Definition* const present = DefinitionOfMapping(run, "IgnoredLines");
+  const observe::KindList list = observe::ListKinds(kinds, present != nullptr);
   std::string out;
   if (!list.probable.empty()) {
     out += "\nProbable steps, " + LinesOfKinds(list.probable) +
@@ -155,10 +157,8 @@ std::string KindListText(const RunsOfMapping& runs) {
   }
   if (list.unlisted_count > 0)
     out += "\nThe list lacks " + Counted(list.unlisted_count, "line") + "; the next check shows their kinds.\n";
-  const UnknownLines& run = *runs.front();
   const std::string declaration = IgnoredLinesText(list, run);
   if (declaration.empty()) return out;
-  const resolve::Definition* const present = DefinitionOfMapping(run, "IgnoredLines");
   return out + "\nTo declare the lines that are no steps, paste this " +
          (present != nullptr ? "in place of the definition at " + PlaceText(*run.sources, present->name_span)
                              : "at the end of " + trace::PrintableLine(FileOfMapping(run)) + ", above its ====") +
