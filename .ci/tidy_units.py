@@ -44,7 +44,8 @@ def make_groups(files: Iterable[str]) -> list[Group]:
         parts = file.split("/")
         entry = DEFINES_ENTRY.search(text)
         tree = file if INCLUDES_SOURCE.search(text) else parts[0]
-        name = file if entry or tree == file else "/".join(parts[:-1][:2])
+        folder = parts[:-1] if parts[0] == "tests" else parts[:-1][:2]
+        name = file if entry or tree == file else "/".join(folder)
         group = groups.setdefault(name, Group(tree, [], entry=entry[1] if entry else ""))
         group.files.append(file)
         group.lines += text.count("\n") if file.endswith(".cpp") else 0

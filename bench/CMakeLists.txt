@@ -85,7 +85,7 @@ add_test(NAME hidden_steps_bench_smoke COMMAND python3 -B ${CMAKE_CURRENT_SOURCE
 set_tests_properties(hidden_steps_bench_smoke PROPERTIES LABELS bench_smoke TIMEOUT 900
   ENVIRONMENT KELPIE_BIN=$<TARGET_FILE_DIR:kelpie-checker>)
 kelpie_covers(hidden_steps_bench_smoke TARGETS kelpie-checker ONLY bench
-  PATHS bench/hidden_steps.py bench/compare.py tests/evidence/hidden_fixture.py)
+  PATHS bench/hidden_steps.py bench/compare.py tests/support/hidden_fixture.py)
 # The verdicts of runs that are longer than one window; no time is compared.
 add_test(NAME order_workloads_test COMMAND python3 -B ${CMAKE_CURRENT_SOURCE_DIR}/orders.py --scale 0.7)
 set_tests_properties(order_workloads_test PROPERTIES TIMEOUT 600 ENVIRONMENT KELPIE_BIN=$<TARGET_FILE_DIR:kelpie-checker>)

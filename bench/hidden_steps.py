@@ -14,7 +14,7 @@ from pathlib import Path
 
 from compare import CHECKER, print_header, print_row, run
 
-sys.path.append(str(Path(__file__).resolve().parents[1] / "tests/evidence"))
+sys.path.append(str(Path(__file__).resolve().parents[1] / "tests/support"))
 import hidden_fixture as inputs  # type: ignore  # noqa: E402
 
 CHECK = [str(CHECKER), "check", "a.log", "--map", "M.tla"]

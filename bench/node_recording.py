@@ -8,7 +8,7 @@ import statistics
 import sys
 from pathlib import Path
 
-sys.path.insert(0, str(Path(__file__).resolve().parents[1] / "tests/impl"))
+sys.path.insert(0, str(Path(__file__).resolve().parents[1] / "tests/reference_system/parts"))
 from node_process import HANG_SECONDS, Node, NodeTestCase, api  # type: ignore  # noqa: E402
 
 ACTORS = 64

@@ -13,7 +13,7 @@
 #include <vector>
 
 #include "bench/support.h"
-#include "tests/serial/registers.h"
+#include "tests/reference_system/serial/registers.h"
 #include "trace/value/event.h"
 
 namespace kelpie::bench {

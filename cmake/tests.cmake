@@ -1,7 +1,7 @@
-# How tests are declared. A folder of tests/ has one program, because compiling and linking cost more than most tests
+# How tests are declared. Many tests share one program, because compiling and linking cost more than most tests
 # take to run. ctest runs the program once per kelpie_test, each time on that test's source files.
 #
-#   kelpie_test_program(cli_tests)
+#   kelpie_add_tests_to(cli_tests)
 #   kelpie_test(cli_hidden_test SOURCES hidden_test.cpp orders_test.cpp DEPENDS checker/cli)
 #   kelpie_law(hidden_long_test OF cli_hidden_test FILTER HiddenLaws.*)
 #
@@ -14,10 +14,10 @@ set(kelpie_sanitizer_environment ASAN_OPTIONS=intercept_tls_get_addr=0)
 
 # The tests of these folders have the label `sanitized`, and the preset fuzz builds and runs them. Compiling the checker
 # under sanitizers takes long, so the tests that need it get the label only at night, in the preset sanitize-all.
-option(KELPIE_SANITIZE_ALL "Also label tests/checker and the tests that say SANITIZED, and shorten no test" OFF)
-set(kelpie_sanitized_folders support tla trace)
+option(KELPIE_SANITIZE_ALL "Also label checker_tests and the tests that say SANITIZED, and shorten no test" OFF)
+set(kelpie_sanitized_folders support language traces)
 if(KELPIE_SANITIZE_ALL)
-  list(APPEND kelpie_sanitized_folders checker)
+  list(APPEND kelpie_sanitized_folders engine laws)
 endif()
 
 # For kelpie_covers: what a test of `explore` or `tlc` covers.
@@ -54,9 +54,14 @@ function(kelpie_test_program program)
   set(kelpie_folder_program ${program} PARENT_SCOPE)
 endfunction()
 
+# kelpie_add_tests_to(program): the kelpie_test calls that follow in this folder add to a program of tests/CMakeLists.txt.
+function(kelpie_add_tests_to program)
+  set(kelpie_folder_program ${program} PARENT_SCOPE)
+endfunction()
+
 # kelpie_test(name [SANITIZED] [ALONE | IN program] SOURCES ... DEPENDS libraries... LINKS ... LABELS ... TIMEOUT seconds):
 # one ctest entry. With ALONE, or in a folder without a program, the test is a program of its own with the same name. IN
-# names the program of an earlier folder.
+# names another program than that of the folder.
 function(kelpie_test name)
   cmake_parse_arguments(ARG "SANITIZED;ALONE" "TIMEOUT;IN" "SOURCES;DEPENDS;LINKS;LABELS" ${ARGN})
   if(ARG_IN)
@@ -69,8 +74,10 @@ function(kelpie_test name)
     set(program ${kelpie_folder_program})
   endif()
   get_property(sources TARGET ${program} PROPERTY SOURCES)
-  list(TRANSFORM ARG_SOURCES PREPEND ${CMAKE_CURRENT_SOURCE_DIR}/ OUTPUT_VARIABLE added)
-  list(APPEND sources ${added})
+  foreach(source IN LISTS ARG_SOURCES)
+    cmake_path(ABSOLUTE_PATH source NORMALIZE)
+    list(APPEND sources ${source})
+  endforeach()
   list(REMOVE_DUPLICATES sources)
   set_property(TARGET ${program} PROPERTY SOURCES ${sources})
   list(TRANSFORM ARG_DEPENDS REPLACE "/" "_")
@@ -148,6 +155,50 @@ function(kelpie_sample test)
   set_property(TEST ${test}_sample PROPERTY ENVIRONMENT ${environment} KELPIE_CASES=${ARG_CASES})
   set_property(GLOBAL PROPERTY KELPIE_ORIGINAL_OF_${test}_sample ${test})
   set_property(GLOBAL PROPERTY KELPIE_TIER_OF_${test}_sample quick)
+endfunction()
+
+# Python tests import the modules of tests/support by their names, and all others by their paths from tests/.
+set(kelpie_python_path PYTHONPATH=${PROJECT_SOURCE_DIR}/tests:${PROJECT_SOURCE_DIR}/tests/support)
+
+# kelpie_evidence_tests([EXCEPT file...] [PATHS path...]): each NAME_test.py of this folder is the test evidence_NAME_test,
+# which runs the checker on logs that it writes. PATHS are those of other folders that the tests import from.
+function(kelpie_evidence_tests)
+  cmake_parse_arguments(ARG "" "" "EXCEPT;PATHS" ${ARGN})
+  file(RELATIVE_PATH here ${PROJECT_SOURCE_DIR} ${CMAKE_CURRENT_SOURCE_DIR})
+  file(GLOB files CONFIGURE_DEPENDS RELATIVE ${CMAKE_CURRENT_SOURCE_DIR} *_test.py)
+  list(REMOVE_ITEM files ${ARG_EXCEPT})
+  foreach(file IN LISTS files)
+    cmake_path(GET file STEM stem)
+    set(name evidence_${stem})
+    set(command python3 -B ${CMAKE_CURRENT_SOURCE_DIR}/${file})
+    add_test(NAME ${name} COMMAND ${command})
+    set_tests_properties(${name} PROPERTIES LABELS evidence TIMEOUT 1800
+      ENVIRONMENT "KELPIE_BIN=${CMAKE_RUNTIME_OUTPUT_DIRECTORY};${kelpie_python_path}")
+    set_property(GLOBAL PROPERTY KELPIE_COMMAND_OF_${name} ${command})
+    set_property(GLOBAL APPEND PROPERTY KELPIE_EVIDENCE_FILES ${CMAKE_CURRENT_SOURCE_DIR}/${file})
+    set(more_folders "")
+    if(name MATCHES "diff|gates|baseline|notice")
+      set(more_folders checker/diff)
+    endif()
+    if(name MATCHES "slicing|ownership|entit")
+      set(more_folders checker/slice checker/load checker/entities checker/diff)
+    endif()
+    kelpie_covers(${name} TARGETS kelpie-checker kelpie-trace PATHS ${here}/${file} ${ARG_PATHS}
+      ONLY trace checker/observe checker/refine checker/driver checker/report checker/ci checker/init checker/cli ${more_folders})
+  endforeach()
+endfunction()
+
+# kelpie_evidence_law(name test [unittest option...] [SECONDS n]): kelpie_law for such a test.
+function(kelpie_evidence_law name test)
+  kelpie_law(${name} OF ${test} ENVIRONMENT ${kelpie_python_path} COMMAND ${ARGN})
+endfunction()
+
+# kelpie_evidence_samples(NAME... CASES n): kelpie_sample of the laws of each evidence_NAME_test.
+function(kelpie_evidence_samples)
+  cmake_parse_arguments(ARG "" "CASES" "" ${ARGN})
+  foreach(name IN LISTS ARG_UNPARSED_ARGUMENTS)
+    kelpie_sample(evidence_${name}_test CASES ${ARG_CASES} COMMAND -k _law_)
+  endforeach()
 endfunction()
 
 # kelpie_start_first(test...): ctest starts these long tests before the others, so that no core idles at the end.

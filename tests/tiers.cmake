@@ -4,9 +4,9 @@
 
 # `./kelpie test`. These are in the folders that KELPIE_TESTS=QUICK adds, and need only GoogleTest, Python and git.
 kelpie_tier(quick
-  # tests/support, tests/tidy and tests/tla
+  # tests/support, tests/tidy and tests/model_checking/language
   golden_machinery_test seeds_test tidy_test "(checker|simulate)_libraries" tla_.*_test
-  # tests/checker
+  # tests/model_checking/engine and tests/semantics/laws
   "(value|json|tableau|expression|outside|differential|simulator|growth|purity)_test"
   "(state_store|large_table|expression_cache|predicate_trees)_test"
   program_golden_test "symbolic_(term|guard)_test" register_history_test
@@ -16,7 +16,7 @@ kelpie_tier(quick
   # the simulated node
   node_named_specs_test clients_spec_test)
 
-# The tests of tests/evidence that take too long for `quick`.
+# The tests of kelpie_evidence_tests that take too long for `quick`.
 foreach(name assumed_end blame declared_time diff_hidden_changes diff_lines directed_search draft_laws entity_causes
         entity_deadlines entity_late_lines entity_long_rotation entity_order entity_page entity_shared_time entity_starts
         first_turn following gates hidden_refutation ignored_lines_law init_replay keep_going limits long_checks

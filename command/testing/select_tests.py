@@ -31,7 +31,7 @@ PAGES_TEST = "docs_test"
 # The other slices of the night hold longer runs of these tests, and a change does not select them.
 SHORT_TIERS = ("quick", "ci", "extended")
 # The preset fuzz tests the code of these folders.
-SANITIZED = ("tla/", "trace/", "tests/tla/", "tests/trace/", "tests/fuzz/")
+SANITIZED = ("tla/", "trace/", "tests/model_checking/language/", "tests/traces/", "tests/fuzz/")
 
 
 def read_table(path: Path) -> list[Test]:

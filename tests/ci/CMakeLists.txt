@@ -31,6 +31,7 @@ kelpie_covers(ci_actionlint_test PATHS .github/ examples/shop/workflows/)
 kelpie_ci_test(ci_output_schema_test output_schema_test.py)
 kelpie_covers(ci_output_schema_test PATHS docs/json-output.md docs/json-output.schema.json tests/support/output_schema.py
   checker/diff/output/ checker/drive/output.cpp checker/init/result/ trace/cli/ trace/diff/)
-kelpie_nightly(output_schema_all_test OF ci_output_schema_test TIMEOUT 7200
-  COMMAND bash ${CMAKE_CURRENT_SOURCE_DIR}/validated_runs.sh ${KELPIE_SYSTEM_PYTHON})
+get_property(evidence_files GLOBAL PROPERTY KELPIE_EVIDENCE_FILES)
+kelpie_nightly(output_schema_all_test OF ci_output_schema_test TIMEOUT 7200 ENVIRONMENT ${kelpie_python_path}
+  COMMAND bash ${CMAKE_CURRENT_SOURCE_DIR}/validated_runs.sh ${KELPIE_SYSTEM_PYTHON} ${evidence_files})
 kelpie_start_first(ci_explorer_test)

@@ -10,7 +10,7 @@ from fixture import SHELF, SOURCE, RepositoryTest, main, put, take
 sys.path.append(str(SOURCE / "tests/support"))
 import output_schema  # noqa: E402
 
-RELEASED = SOURCE / "tests/evidence/testdata"
+RELEASED = SOURCE / "tests/entities/testdata"
 SPEC = "--spec specs/Shelf.tla"
 FINITE_SHELF = SHELF.replace("STRING", '{"a"}').replace("====", r"""
 Fits == stock \in 0..5 /\ note \in {"", "a"}

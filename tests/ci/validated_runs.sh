@@ -1,12 +1,9 @@
 #!/usr/bin/env bash
-# Runs the tests of tests/evidence while their fixture holds each output of --json to the schema.
-# usage: validated_runs.sh PYTHON [TEST FILE...]
+# Runs tests that use evidence_fixture.py, while it holds each output of --json to the schema.
+# usage: validated_runs.sh PYTHON TEST_FILE...
 set -u
-evidence=$(realpath "$(dirname "$0")/../evidence")
-files=("${@:2}")
-[ $# -gt 1 ] || files=("$evidence"/*/*_test.py)
 code=0
-for file in "${files[@]}"; do
-  KELPIE_VALIDATE_JSON=1 PYTHONPATH=$evidence "$1" -B "$file" || { code=1 && echo "FAILED: $file"; }
+for file in "${@:2}"; do
+  KELPIE_VALIDATE_JSON=1 "$1" -B "$file" || { code=1 && echo "FAILED: $file"; }
 done
 exit $code

@@ -1,5 +1,5 @@
 // Bad input gives exit 3 and says what and where; never a pass.
-#include "tests/cli/cli_fixture.h"
+#include "tests/support/cli_fixture.h"
 
 namespace kelpie::cli::bad_input_test {
 namespace {

@@ -1,4 +1,4 @@
-# `kelpie diff` by meaning. The comparison of runs as they are written is tested in tests/trace.
+# `kelpie diff` by meaning. The comparison of runs as they are written is tested in tests/traces.
 kelpie_test_program(meaning_diff_test IN verb_tests)
 kelpie_test(meaning_diff_test SANITIZED
   SOURCES runs_test.cpp sets_test.cpp hidden_work_test.cpp revisions_test.cpp
@@ -6,6 +6,11 @@ kelpie_test(meaning_diff_test SANITIZED
 kelpie_test(diff_law_test SOURCES random_runs_test.cpp statistics_test.cpp DEPENDS checker/cli LABELS laws)
 kelpie_law(diff_law_nightly_test OF diff_law_test FILTER RandomRunsTest.*)
 kelpie_sample(diff_law_test CASES 10 FILTER RandomRunsTest.*)
+
+kelpie_evidence_tests(EXCEPT clocks_test.py notations_test.py)
+kelpie_evidence_law(gates_law_nightly_test evidence_gates_test -k _law_)
+kelpie_evidence_samples(gates CASES 2)
+
 if(NOT kelpie_has_all_tests)
   return()
 endif()
@@ -16,9 +21,9 @@ kelpie_covers(diff_clocks_test TARGETS kelpie-checker ONLY checker/diff PATHS te
 
 add_test(NAME diff_notations_test COMMAND python3 -B ${CMAKE_CURRENT_SOURCE_DIR}/notations_test.py)
 set_tests_properties(diff_notations_test PROPERTIES
-  ENVIRONMENT "KELPIE_BIN=${CMAKE_RUNTIME_OUTPUT_DIRECTORY};PYTHONPATH=${PROJECT_SOURCE_DIR}/tests/evidence")
+  ENVIRONMENT "KELPIE_BIN=${CMAKE_RUNTIME_OUTPUT_DIRECTORY};${kelpie_python_path}")
 kelpie_covers(diff_notations_test TARGETS kelpie-checker ONLY checker/diff trace
-  PATHS tests/diff/notations_test.py tests/evidence/diff/till_fixture.py)
+  PATHS tests/diff/notations_test.py tests/diff/till_fixture.py)
 
 kelpie_test(diff_reference_test IN reference_tests SOURCES reference_test.cpp DEPENDS checker/cli impl/main)
 

@@ -7,7 +7,7 @@
 #include <utility>
 #include <vector>
 
-#include "tests/cli/cli_fixture.h"
+#include "tests/support/cli_fixture.h"
 
 namespace kelpie::cli {
 

@@ -9,7 +9,7 @@ target_link_libraries(kelpie_fuzz_support PRIVATE kelpie_warnings)
 add_custom_target(fuzzers)
 
 # kelpie_fuzz(name DEPENDS rooms... SEEDS more folders of inputs): <name>_fuzz.cpp, corpus/<name>, <name>.dict.
-# One that links the checker has the label `sanitized` only at night, like tests/checker.
+# One that links the checker has the label `sanitized` only at night, like checker_tests.
 # The smoke run counts inputs, not seconds, from a fixed seed: the same everywhere. The night runs for a time.
 function(kelpie_fuzz name)
   cmake_parse_arguments(ARG "" "RUNS" "DEPENDS;SEEDS" ${ARGN})
@@ -54,7 +54,7 @@ function(kelpie_fuzz name)
   endif()
 endfunction()
 
-kelpie_fuzz(spec RUNS 3000 DEPENDS tla/resolve tla/syntax SEEDS ${PROJECT_SOURCE_DIR}/tests/tla/testdata)
+kelpie_fuzz(spec RUNS 3000 DEPENDS tla/resolve tla/syntax SEEDS ${PROJECT_SOURCE_DIR}/tests/model_checking/language/testdata)
 kelpie_fuzz(pluscal RUNS 2000 DEPENDS tla/pluscal tla/syntax)
 kelpie_fuzz(cfg RUNS 20000 DEPENDS tla/resolve tla/syntax)
 kelpie_fuzz(json RUNS 20000 DEPENDS trace/file trace/value)

@@ -4,7 +4,7 @@
 #include <string>
 #include <vector>
 
-#include "tests/cli/cli_fixture.h"
+#include "tests/support/cli_fixture.h"
 
 namespace kelpie::cli {
 

@@ -237,7 +237,7 @@ bool Matches(std::span<const std::string> shown, std::span<const std::string> pr
   return false;
 }
 
-// Appends the whole outputs to the file KELPIE_TRANSCRIPT, so that tests/systems can compare two machines.
+// Appends the whole outputs to the file KELPIE_TRANSCRIPT, so that tests/install/systems can compare two machines.
 void KeepTranscript(const Lines& places, const std::vector<CommandResult>& results) {
   const char* path = std::getenv("KELPIE_TRANSCRIPT");
   if (path == nullptr) return;

@@ -60,7 +60,9 @@ class TiersTest(unittest.TestCase):
     def test_quick_has_a_sample_of_each_law_of_the_checker_that_ci_runs_whole(self):
         samples = {test.removesuffix("_sample"): tier for test, tier in TIERS.items() if test.endswith("_test_sample")}
         self.assertEqual({(tier, TIERS[test]) for test, tier in samples.items()}, {("quick", "ci")})
-        laws = {file for file in law_files() if re.match(r"tests/(checker/|search/|diff/|evidence/.*[.]py)", file)}
+        rows = [line.split("\t") for line in TABLE.read_text().splitlines()]
+        laws = law_files() & {path for name, _, targets, paths, _ in rows for path in paths.split()
+                              if name.startswith("evidence_") or targets in ("checker_tests", "verb_tests")}
         self.assertGreater(len(laws), 20)
         self.assertEqual(laws - covered_by("quick"), set())
 
@@ -112,7 +114,7 @@ class SelectionTest(unittest.TestCase):
         self.assertNotIn("law_test", tests)
 
     def test_a_test_file_selects_itself(self):
-        self.assertEqual(select("tests/cli/witness_test.cpp")[0], {"cli_witness_test", "tidy_test"})
+        self.assertEqual(select("tests/semantics/witness_test.cpp")[0], {"cli_witness_test", "tidy_test"})
 
     def test_a_library_does_not_select_the_tests_of_those_that_share_its_unit(self):
         self.assertIn("outside_test", select("checker/os/outside.cpp")[0])

@@ -4,7 +4,7 @@
 #include <gmock/gmock.h>
 
 #include "checker/tlc/tlc_verb.h"
-#include "tests/cli/cli_fixture.h"
+#include "tests/support/cli_fixture.h"
 
 namespace kelpie::tlc {
 

@@ -1,0 +1,11 @@
+kelpie_evidence_tests()
+kelpie_covers(evidence_vacuity_law_test PATHS checker/entities/)
+kelpie_covers(evidence_conjuncts_test PATHS tests/doubts/conjuncts.checkpoint checker/entities/)
+kelpie_evidence_law(vacuity_law_nightly_test evidence_vacuity_law_test -k test_drawn_)
+
+if(NOT kelpie_has_all_tests)
+  return()
+endif()
+kelpie_add_tests_to(cli_tests)
+kelpie_test(cli_sensitivity_test SANITIZED SOURCES sensitivity_test.cpp DEPENDS checker/cli)
+kelpie_test(cli_coverage_test SANITIZED SOURCES coverage_test.cpp false_guards_test.cpp DEPENDS checker/cli)

@@ -1,0 +1,27 @@
+kelpie_evidence_tests(PATHS tests/logs/order/)
+kelpie_covers(evidence_entity_page_test PATHS tests/entities/testdata/released_orders/ tests/entities/entity_reports_test.py)
+kelpie_covers(evidence_entities_test PATHS tests/entities/entities.checkpoint)
+kelpie_covers(evidence_edited_mapping_test
+  PATHS tests/entities/entities_test.py tests/entities/testdata/released_rotated/ checker/entities/)
+kelpie_covers(evidence_entity_rotation_test PATHS tests/entities/entities_test.py)
+kelpie_covers(evidence_entity_long_rotation_test
+  PATHS tests/entities/entities_test.py tests/entities/entity_rotation_test.py)
+kelpie_covers(evidence_released_entities_test PATHS tests/entities/testdata/released_orders/)
+kelpie_covers(evidence_merged_doubts_test PATHS tests/entities/testdata/released_doubts/ checker/entities/)
+kelpie_covers(evidence_entity_order_test PATHS tests/entities/entity_deadlines_test.py tests/logs/order/sorted_inputs_test.py
+  tests/logs/order/drawn_orders.py tests/logs/order/order_differences.py python/kelpie/spark_job/)
+kelpie_covers(evidence_entity_late_lines_test evidence_entity_shared_time_test
+  PATHS tests/entities/entity_deadlines_test.py)
+kelpie_evidence_law(entity_page_law_nightly_test evidence_entity_page_test -k _law_)
+kelpie_evidence_law(entities_law_nightly_test evidence_entities_test -k _law_)
+kelpie_evidence_law(entity_shards_law_nightly_test evidence_entity_reports_test -k _law_)
+kelpie_evidence_law(entity_starts_law_nightly_test evidence_entity_starts_test -k _law_)
+kelpie_evidence_law(entity_deadlines_law_nightly_test evidence_entity_deadlines_test -k _law_)
+kelpie_evidence_law(entity_late_lines_law_nightly_test evidence_entity_late_lines_test -k _law_)
+kelpie_evidence_law(entity_shared_time_law_nightly_test evidence_entity_shared_time_test -k _law_)
+kelpie_evidence_law(slicing_law_nightly_test evidence_slicing_laws_test -k _law_)
+kelpie_evidence_law(ownership_law_nightly_test evidence_ownership_laws_test -k _law_)
+kelpie_evidence_law(ownership_formulas_law_nightly_test evidence_ownership_formulas_test -k _law_)
+kelpie_evidence_samples(entity_starts CASES 1)  # one seed takes seconds
+kelpie_evidence_samples(entity_deadlines entity_late_lines entity_page entity_shared_time ownership_formulas ownership_laws slicing_laws CASES 2)
+kelpie_start_first(evidence_entity_late_lines_test evidence_entity_deadlines_test evidence_entities_test)

@@ -1,1 +1,0 @@
-"""`diff` of logs, its baselines and its gates."""

@@ -1,1 +1,0 @@
-"""What a pass leaves open: doubts, guesses and gaps of coverage."""

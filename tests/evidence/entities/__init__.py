@@ -1,1 +1,0 @@
-"""Checks by entity, their deadlines and shards, and slicing."""

@@ -1,1 +1,0 @@
-"""The mappings that `init` drafts."""

@@ -1,1 +1,0 @@
-"""How logs are read: notations, joined lines, time stamps, rotation and values."""

@@ -1,1 +1,0 @@
-"""The order of lines and files, and its oracle."""

@@ -1,1 +1,0 @@
-"""Hidden steps, liveness, and the limits of a search."""

@@ -1,1 +1,0 @@
-"""What all verbs share: arguments, JSON, the terminal and error messages."""
