@@ -9,6 +9,7 @@
 #include "checker/report/phrases.h"
 #include "checker/report/text/entity_text.h"
 #include "trace/value/doubt_text.h"
+#include "trace/value/text.h"
 
 namespace kelpie::ci {
 
@@ -39,9 +40,8 @@ class ModelReader {
     for (const Json& one : json.value("comparisons", Json::array())) model.checks.push_back(ReadComparison(one));
     if (model.checks.empty()) throw MalformedResult("it has no check");
     for (const Json& unseen : ListField(json, "unseen")) {
-      std::string specs;
-      for (const Json& spec : ListField(unseen, "specs"))
-        specs += (specs.empty() ? "" : ", ") + spec.get<std::string>();
+      const std::string specs =
+          trace::Joined(ListField(unseen, "specs"), ", ", [](const Json& spec) { return spec.get<std::string>(); });
       model.unseen.push_back(trace::PrintableLine(TextField(unseen, "trace") + ": no event for " + specs));
     }
     if (!json.at("exercised").is_null()) {

@@ -2,21 +2,19 @@
 
 #include <algorithm>
 #include <ostream>
-#include <sstream>
 
 #include "checker/ci/project.h"
 #include "checker/cli/deadline.h"
 #include "checker/cli/verb_support.h"
 #include "checker/diff/sets/baseline.h"
+#include "trace/value/text.h"
 
 namespace kelpie::cli {
 
 namespace {
 
 std::optional<diff::NamedLatency> ReadLatency(const std::string& text) {
-  std::vector<std::string> words;
-  std::istringstream list(text + ":");
-  for (std::string word; std::getline(list, word, ':');) words.push_back(word);
+  std::vector<std::string> words = trace::SplitAt(text + ":", ':');
   if (words.size() < 2 || words.size() > 3 || std::ranges::count(words, "") > 0) return std::nullopt;
   words.resize(3);
   return diff::NamedLatency{words[0], words[1], words[2]};

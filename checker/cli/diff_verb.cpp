@@ -22,6 +22,7 @@
 #include "checker/report/unknown_lines.h"
 #include "trace/file/json_builder.h"
 #include "trace/io/output_file.h"
+#include "trace/value/text.h"
 
 namespace kelpie::cli {
 
@@ -104,7 +105,7 @@ Result<DiffOutput> OutputOfSets(const DiffArguments& arguments) {
   const bool is_saved = !arguments.saved_baseline.empty() && base_exit == 0;
   const std::string baseline = is_saved ? diff::BaselineText(*base, arguments.options.check.shows_ignored) : "";
   const std::string saved_text =
-      arguments.saved_baseline + (is_saved ? ": the baseline of " + diff::CountText(base->run_count, "run") + "\n"
+      arguments.saved_baseline + (is_saved ? ": the baseline of " + trace::Counted(base->run_count, "run") + "\n"
                                            : ": not written, because the base is in doubt\n");
   if (arguments.head.empty()) {
     return DiffOutput{base_exit, saved_text + diff::NotesText({}, base->warnings, base_exit, is_strict),

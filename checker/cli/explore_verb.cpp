@@ -227,11 +227,7 @@ int PrintInduction(const Spec& spec, const ExploreArguments& o, std::ostream& ou
   if (!o.html.empty()) err << "warning: --html is not written with --inductive\n";
   if (!o.graph_form.empty()) err << "warning: --dump-graph is not written with --inductive\n";
   InductionOptions options{.evaluation = o.explore.evaluation};
-  for (std::size_t begin = 0; !o.inductive.empty() && begin <= o.inductive.size();) {
-    const std::size_t end = std::min(o.inductive.find(',', begin), o.inductive.size());
-    options.predicates.push_back(o.inductive.substr(begin, end - begin));
-    begin = end + 1;
-  }
+  if (!o.inductive.empty()) options.predicates = trace::SplitAt(o.inductive + ",", ',');
   const auto induction = CheckInductive(spec, options);
   if (!induction) return ReportError(induction.error(), err);
   out << (o.is_json ? report::InductionJson : report::InductionText)(*induction, *spec.program, *spec.sources);

@@ -1,7 +1,6 @@
 #include <algorithm>
 #include <filesystem>
 #include <ostream>
-#include <sstream>
 #include <system_error>
 
 #include "checker/ci/formats.h"
@@ -37,8 +36,7 @@ ci::Expected<std::vector<std::string>> AcceptedDoubtsOf(const ci::Project& proje
   const ci::Setting& setting = project.accepted_doubts;
   std::vector<std::string> codes;
   for (const std::string& argument : setting.arguments) {
-    std::istringstream list(argument.substr(setting.option.size() + 1));
-    for (std::string code; std::getline(list, code, ',');) {
+    for (const std::string& code : trace::SplitAt(argument.substr(setting.option.size() + 1), ',')) {
       if (const std::string problem = trace::CheckDoubtCode(code); !problem.empty())
         return ci::InputError(ci::FileAndLine(project.file, setting.line), problem);
       codes.push_back(code);

@@ -5,10 +5,9 @@
 #include <cmath>
 
 #include "checker/report/phrases.h"
+#include "trace/value/text.h"
 
 namespace kelpie::diff {
-
-std::string CountText(std::uint64_t count, const std::string& noun) { return report::Counted(count, noun); }
 
 std::string NumberText(double number) {
   constexpr int kDecimalsMax = 9;
@@ -35,9 +34,8 @@ std::string DurationText(double time_ns) {
 
 std::string ListText(const std::set<std::string>& names) {
   constexpr std::size_t kListBytesMax = 300;
-  std::string text;
-  for (const std::string& name : names) text.append(text.empty() ? "" : ", ").append(name.empty() ? "none" : name);
-  return report::Shorten(text, kListBytesMax);
+  const auto shown = [](const std::string& name) { return name.empty() ? "none" : name; };
+  return report::Shorten(trace::Joined(names, ", ", shown), kListBytesMax);
 }
 
 }  // namespace kelpie::diff

@@ -1,14 +1,11 @@
 // Numbers and lists in sentences.
 #pragma once
 
-#include <cstdint>
 #include <set>
 #include <string>
 
 namespace kelpie::diff {
 
-// "1 run", "2 runs".
-[[nodiscard]] std::string CountText(std::uint64_t count, const std::string& noun);
 // Three significant digits, and all digits before the point: "0.0123", "12.3", "12346".
 [[nodiscard]] std::string NumberText(double number);
 // "12.3 %" for 0.123.

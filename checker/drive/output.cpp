@@ -49,7 +49,7 @@ std::string InputsText(const std::vector<InputCounts>& inputs) {
     for (const auto& [title, count] : kInputColumns) {
       if (count != &InputCounts::sent && count != &InputCounts::taken && SumOf(inputs, count) == 0) continue;
       const std::string cell = counts != nullptr ? to_string(counts->*count) : title;
-      text.append(kColumnWidth - std::min(cell.size(), kColumnWidth - 1), ' ').append(cell);
+      text.append(" ").append(report::PadLeft(cell, kColumnWidth - 1));
     }
     return text + "\n";
   };

@@ -78,7 +78,7 @@ MappingDigest::Piece PieceOfLine(const std::string& line) {
   constexpr std::string_view kOwnModule = ", Kelpie";
   const std::size_t first = line.find_first_not_of(" \t\r\n");
   if (first == std::string::npos || line.compare(first, 2, "\\*") == 0) return {"", {line}};
-  const std::string words = line.substr(first, line.find_last_not_of(" \t\r\n") + 1 - first);
+  const std::string_view words = trace::Trimmed(line);
   if (words == "INSTANCE Kelpie" || words == "Kelpie == INSTANCE Kelpie") return {"", {line, ""}};
   const std::size_t own = line.compare(first, 8, "EXTENDS ") == 0 ? line.find(kOwnModule) : std::string::npos;
   const std::size_t next = own == std::string::npos ? own : line.find_first_of(", \r\n", own + kOwnModule.size());

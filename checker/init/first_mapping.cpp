@@ -12,6 +12,7 @@
 #include "checker/init/trial/module_text.h"
 #include "trace/io/temporary_path.h"
 #include "trace/value/printable.h"
+#include "trace/value/text.h"
 
 namespace kelpie::init {
 
@@ -51,8 +52,7 @@ tl::expected<Inputs, std::string> ReadInputs(const InitOptions& options, const s
     for (const Column& column : inputs.envelope.columns) names.insert(column.name);
     return tl::unexpected(options.log + ": no line has a word or a number in the field `" + options.kind +
                           "` of --kind\n  hint: the lines have " +
-                          trace::PrintableLine(Shortened(Listed({names.begin(), names.end()}), 200)) +
-                          "; `kelpie lines` shows them");
+                          trace::PrintableLine(Shortened(trace::Joined(names), 200)) + "; `kelpie lines` shows them");
   }
   return inputs;
 }
@@ -137,7 +137,7 @@ tl::expected<FirstMapping, std::string> ProposeMapping(const InitOptions& option
   mapping.warnings = trace::file::RenderWarnings(inputs.sample.warnings);
   mapping.kind_field = draft.kinds->field;
   for (const std::string& second : draft.kinds->second_fields)
-    mapping.kind_field = Listed({mapping.kind_field, second}, " with ");
+    mapping.kind_field = trace::Joined({mapping.kind_field, second}, " with ");
   mapping.order = OrderOf(inputs, draft).reason;
   for (const Rule& rule : draft.rules) mapping.kinds.push_back(SummaryOf(rule, inputs.program()));
   for (const ConstantProposal& one : constants)

@@ -115,8 +115,7 @@ std::string CoverageText(const explore::ExploreResult& result, const program::Pr
   std::size_t width = 6;
   for (const explore::ActionCount& action : result.actions) width = std::max(width, action.name.size());
   const auto line = [&](const std::string& name, const std::string& generated, const std::string& distinct) {
-    return "  " + name + std::string(width - name.size(), ' ') + " " + PadLeft(generated, 13) + " " +
-           PadLeft(distinct, 13) + "\n";
+    return "  " + Pad(name, width) + " " + PadLeft(generated, 13) + " " + PadLeft(distinct, 13) + "\n";
   };
   std::string out = line("action", "generated", result.behavior_count > 0 ? "taken" : "distinct");
   for (const explore::ActionCount& action : result.actions) {

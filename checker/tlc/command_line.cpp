@@ -2,7 +2,6 @@
 
 #include <algorithm>
 #include <filesystem>
-#include <sstream>
 
 #include "checker/tlc/messages.h"
 #include "trace/value/text.h"
@@ -91,8 +90,7 @@ bool TakesOptionalValue(std::string_view name, std::string_view next, std::size_
 }
 
 void AddSimulationSettings(const std::string& settings, std::vector<Option>& options) {
-  std::istringstream list(settings);
-  for (std::string setting; std::getline(list, setting, ',');) {
+  for (const std::string& setting : trace::SplitAt(settings, ',')) {
     const std::string key = setting.substr(0, setting.find('='));
     options.push_back({"-simulate " + key,
                        {setting.substr(std::min(key.size() + 1, setting.size()))},
@@ -195,12 +193,7 @@ std::map<std::string, std::string> PropertiesOf(const CommandLine& line) {
   return properties;
 }
 
-std::vector<std::string> LibraryOf(const CommandLine& line) {
-  std::vector<std::string> folders;
-  std::istringstream list(line.Value("-DTLA-Library"));
-  for (std::string folder; std::getline(list, folder, ':');) folders.push_back(folder);
-  return folders;
-}
+std::vector<std::string> LibraryOf(const CommandLine& line) { return trace::SplitAt(line.Value("-DTLA-Library"), ':'); }
 
 void CreateDumpFolder(const CommandLine& line) {
   std::error_code ignored;

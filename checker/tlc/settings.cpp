@@ -3,7 +3,6 @@
 #include <algorithm>
 #include <chrono>
 #include <filesystem>
-#include <sstream>
 
 #include "checker/os/worker_pool.h"
 #include "trace/value/text.h"
@@ -108,9 +107,8 @@ std::string ApplyOption(const Option& option, NumberReader& numbers, Settings& s
     if (value.find('!') == std::string::npos) return "-postCondition needs Module!Operator, not `" + value + "`";
     settings.model.postconditions.push_back(value);
   } else if (name == "-suppressMessages") {
-    std::istringstream list(value);
-    for (std::string code; std::getline(list >> std::ws, code, ',');)
-      settings.hidden_codes.insert(numbers.Read(name, code, 1));
+    for (const std::string& code : trace::SplitAt(trace::Trimmed(value), ','))
+      settings.hidden_codes.insert(numbers.Read(name, std::string(trace::Trimmed(code)), 1));
   } else if (name == "-dump") {
     settings.is_dump_dot = option.values.size() > 1;
     settings.dump_file = WithExtension(value, settings.is_dump_dot ? ".dot" : ".dump");

@@ -17,6 +17,7 @@
 #include "trace/io/output_file.h"
 #include "trace/options/command.h"
 #include "trace/value/doubt_kind.h"
+#include "trace/value/text.h"
 
 namespace kelpie::tlc {
 
@@ -180,8 +181,7 @@ std::optional<int> ReadCommandLine(const CommandLine& line, Settings& settings, 
 
 void PrintBanner(const Settings& settings, Messages& messages) {
   std::string banner = "Kelpie, with the command line and output of TLC";
-  for (std::size_t i = 0; i < settings.needless.size(); ++i)
-    banner += (i == 0 ? "\nOptions without effect in Kelpie: " : ", ") + settings.needless[i];
+  if (!settings.needless.empty()) banner += "\nOptions without effect in Kelpie: " + trace::Joined(settings.needless);
   if (settings.explore.is_depth_first) banner += "\nStateDeque: the state that was found last is expanded first";
   messages.Info(Code::kVersion, banner);
   const ExploreOptions& explore = settings.explore;

@@ -51,10 +51,6 @@ void AppendFields(const std::vector<FieldDifference>& fields, std::string& out) 
   }
 }
 
-std::string Counted(std::uint64_t count, const std::string& one) {
-  return std::to_string(count) + " " + one + (count == 1 ? "" : "s");
-}
-
 // What kind of divergence it is, as a sentence.
 std::string Sentence(const Divergence& divergence) {
   switch (divergence.kind) {

@@ -5,6 +5,8 @@
 #include <string>
 #include <string_view>
 
+#include "trace/value/text.h"
+
 namespace kelpie::trace {
 
 class Digest {
@@ -13,11 +15,7 @@ class Digest {
     for (const char c : text) bits_ = (bits_ ^ static_cast<unsigned char>(c)) * 1'099'511'628'211U;
   }
   // 16 hexadecimal digits.
-  [[nodiscard]] std::string Text() const {
-    std::string text(16, '0');
-    for (std::size_t i = 0; i < text.size(); ++i) text[i] = "0123456789abcdef"[(bits_ >> (60 - 4 * i)) & 15U];
-    return text;
-  }
+  [[nodiscard]] std::string Text() const { return HexText(bits_, 16); }
 
  private:
   std::uint64_t bits_ = 14'695'981'039'346'656'037U;

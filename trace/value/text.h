@@ -32,8 +32,29 @@ namespace kelpie::trace {
   return std::ranges::equal(one, other, [](char a, char b) { return ToLower(a) == ToLower(b); });
 }
 
-// "a, b". Empty texts at the beginning get no separator.
-template <typename Items, typename ToText = std::identity>
+// Without the characters of `blanks` at either end.
+[[nodiscard]] constexpr std::string_view Trimmed(std::string_view text, std::string_view blanks = " \t\r\n") {
+  text.remove_prefix(std::min(text.find_first_not_of(blanks), text.size()));
+  return text.substr(0, text.find_last_not_of(blanks) + 1);
+}
+
+// {"a", "", "b"} for "a,,b" and for "a,,b,": a separator ends a part, as in std::getline. An empty text has no parts.
+[[nodiscard]] inline std::vector<std::string> SplitAt(std::string_view text, char separator) {
+  std::vector<std::string> parts;
+  for (std::size_t begin = 0; begin < text.size(); begin += parts.back().size() + 1)
+    parts.emplace_back(text.substr(begin, text.find(separator, begin) - begin));
+  return parts;
+}
+
+// "1 event", "2 events". `plural` is for a noun that does not just take an s.
+[[nodiscard]] inline std::string Counted(std::uint64_t count, std::string_view noun, std::string_view plural = {}) {
+  std::string text = std::to_string(count) + " ";
+  if (count == 1) return text.append(noun);
+  return plural.empty() ? text.append(noun).append("s") : text.append(plural);
+}
+
+// "a, b". Empty texts at the beginning get no separator. `items` may be a list in braces.
+template <typename Items = std::vector<std::string>, typename ToText = std::identity>
 [[nodiscard]] std::string Joined(const Items& items, std::string_view separator = ", ", ToText to_text = {}) {
   std::string text;
   for (const auto& item : items) text.append(text.empty() ? "" : separator).append(std::invoke(to_text, item));

@@ -8,6 +8,7 @@
 #include "checker/report/phrases.h"
 #include "trace/diff/run_diff.h"
 #include "trace/value/printable.h"
+#include "trace/value/text.h"
 
 namespace kelpie::diff {
 
@@ -20,7 +21,7 @@ constexpr std::array<const char*, 5> kVerdictChanges = {"newly_rejected", "newly
 std::string RevisionsHeadline(const RevisionComparison& comparison) {
   const std::size_t unknown_count = comparison.CountOf(TraceVerdicts::Change::kUnknown);
   const std::size_t changed_count = comparison.changed_count();
-  const std::string all = CountText(comparison.traces.size(), "trace");
+  const std::string all = trace::Counted(comparison.traces.size(), "trace");
   if (changed_count + unknown_count == 0) return "no verdict changes on " + all;
   return "the verdict changes on " + std::to_string(changed_count) + " of " + all +
          (unknown_count > 0 ? ", and is not known on " + std::to_string(unknown_count) : "");
@@ -96,7 +97,7 @@ std::string RevisionsText(const RevisionComparison& comparison) {
   std::string text = RevisionsHeadline(comparison) + "\n";
   for (const auto& [cause, traces] : GroupByCause(comparison)) {
     if (traces.front()->change == TraceVerdicts::Change::kNone) {
-      text += "  " + cause + ": " + CountText(traces.size(), "trace") + "\n";
+      text += "  " + cause + ": " + trace::Counted(traces.size(), "trace") + "\n";
       continue;
     }
     text += "  " + cause + "\n";

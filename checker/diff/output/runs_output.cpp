@@ -21,16 +21,17 @@ constexpr std::array<const char*, 2> kRunSides = {"left", "right"};
 constexpr std::array<const char*, 4> kDivergenceNames = {"changed", "reordered", "only_left", "only_right"};
 
 std::string RunsHeadline(const SpecComparison& spec) {
-  if (!spec.divergence) return "the runs are equal under " + spec.spec + ": " + CountText(spec.matched_count, "step");
-  return "the runs differ under " + spec.spec + " after " + CountText(spec.matched_count, "equal step");
+  if (!spec.divergence)
+    return "the runs are equal under " + spec.spec + ": " + trace::Counted(spec.matched_count, "step");
+  return "the runs differ under " + spec.spec + " after " + trace::Counted(spec.matched_count, "equal step");
 }
 
 // What was left aside, as a sentence; may be empty.
 std::string AllowancesText(const SpecComparison& spec) {
   std::string text;
-  if (spec.moved_count > 0) text = CountText(spec.moved_count, "step") + " in another order";
+  if (spec.moved_count > 0) text = trace::Counted(spec.moved_count, "step") + " in another order";
   if (spec.renamed_count == 0) return text;
-  text += (text.empty() ? "" : "; ") + CountText(spec.renamed_count, "id") + " renamed: ";
+  text += (text.empty() ? "" : "; ") + trace::Counted(spec.renamed_count, "id") + " renamed: ";
   const auto text_of = [](const RenamedId& id) { return Shorten(id.left, 24) + " is " + Shorten(id.right, 24); };
   text += trace::Joined(spec.first_renamed, ", ", text_of);
   return text + (spec.renamed_count > spec.first_renamed.size() ? ", ..." : "");
@@ -148,7 +149,7 @@ std::string DivergenceText(const Divergence& divergence) {
     if (!difference.remark.empty()) text += "    " + trace::PrintableLine(difference.remark) + "\n";
   }
   if (divergence.differences.size() > kDifferencesMax)
-    text += "  and " + CountText(divergence.differences.size() - kDifferencesMax, "more field") + "\n";
+    text += "  and " + trace::Counted(divergence.differences.size() - kDifferencesMax, "more field") + "\n";
   return text + StatesText(divergence.states);
 }
 

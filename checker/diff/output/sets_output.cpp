@@ -13,6 +13,7 @@
 #include "checker/report/phrases.h"
 #include "trace/diff/run_diff.h"
 #include "trace/value/printable.h"
+#include "trace/value/text.h"
 
 namespace kelpie::diff {
 
@@ -35,9 +36,9 @@ std::string AmountsText(const Finding& finding) {
   for (std::size_t i = 0; i < 2; ++i) {
     const Finding::Side& side = finding.sides[i];
     text.append(i > 0 ? ", " : "").append(kSetSides[i]).append(" ");
-    const std::string runs = std::to_string(side.occurrence_count) + " of " + CountText(side.values.size(), "run");
+    const std::string runs = std::to_string(side.occurrence_count) + " of " + trace::Counted(side.values.size(), "run");
     if (side.occurrence_count == 0) {
-      text += "never in " + CountText(side.values.size(), "run");
+      text += "never in " + trace::Counted(side.values.size(), "run");
     } else if (kind == MeasureKind::kRelation) {
       text += "in " + runs;
     } else {
@@ -75,7 +76,8 @@ std::size_t CountFindingGroups(const std::vector<Finding>& findings) {
 // "3 findings", or "27 findings in 2 groups"
 std::string GroupsText(const std::vector<Finding>& findings, const std::string& noun) {
   const std::size_t count = CountFindingGroups(findings);
-  return CountText(findings.size(), noun) + (count < findings.size() ? " in " + CountText(count, "group") : "");
+  return trace::Counted(findings.size(), noun) +
+         (count < findings.size() ? " in " + trace::Counted(count, "group") : "");
 }
 
 std::string SetsHeadline(const SetComparison& comparison) {
@@ -83,7 +85,7 @@ std::string SetsHeadline(const SetComparison& comparison) {
     return "the head differs from the base: " + GroupsText(comparison.findings, "finding");
   // A shorter time may be a lease that ends too early, which only the user can tell from a faster step.
   if (const std::size_t count = comparison.faster.size(); count > 0)
-    return "there is no finding, but " + CountText(count, "time") + (count == 1 ? " is" : " are") +
+    return "there is no finding, but " + trace::Counted(count, "time") + (count == 1 ? " is" : " are") +
            " shorter in the head";
   return comparison.accepted.empty() && comparison.noisy.empty()
              ? "no difference between the head and the base was found"
@@ -91,8 +93,9 @@ std::string SetsHeadline(const SetComparison& comparison) {
 }
 
 std::string SetsScope(const SetComparison& comparison) {
-  return CountText(comparison.run_counts[0], "base run") + ", " + CountText(comparison.run_counts[1], "head run") +
-         "; " + CountText(comparison.feature_count, "feature") + " tested";
+  return trace::Counted(comparison.run_counts[0], "base run") + ", " +
+         trace::Counted(comparison.run_counts[1], "head run") + "; " +
+         trace::Counted(comparison.feature_count, "feature") + " tested";
 }
 
 std::string FalseAlarmText(const SetComparison& comparison) {
@@ -129,7 +132,7 @@ std::string NameText(const Finding& finding, const SetComparison& comparison) {
 }
 
 std::string EffectsTitle(std::size_t count) {
-  return "it explains " + CountText(count, "time") + (count == 1 ? " that contains it" : " that contain it");
+  return "it explains " + trace::Counted(count, "time") + (count == 1 ? " that contains it" : " that contain it");
 }
 
 // `shown_max`: of the findings that `cause` explains.
@@ -303,7 +306,7 @@ std::string SetsHtml(const SetComparison& comparison) {
   const std::vector<const Finding*> first = ChooseFindings(comparison.findings, kFirstCount);
   for (const Finding* const finding : first) WriteGroup(comparison.findings, *finding, comparison, true, html);
   if (const std::size_t count = CountFindingGroups(comparison.findings); first.size() < count) {
-    html.Open("details").Put("summary", "", CountText(count - first.size(), "more finding"));
+    html.Open("details").Put("summary", "", trace::Counted(count - first.size(), "more finding"));
     for (const Finding* const finding : ChooseFindings(comparison.findings, kPlotsMax)) {
       if (!std::binary_search(first.begin(), first.end(), finding))
         WriteGroup(comparison.findings, *finding, comparison, true, html);

@@ -13,17 +13,6 @@
 
 namespace kelpie::diff {
 
-namespace {
-
-std::string WithSingleBlanks(const std::string& line) {
-  std::istringstream words(line);
-  std::string text;
-  for (std::string word; words >> word;) text.append(text.empty() ? "" : " ").append(word);
-  return text;
-}
-
-}  // namespace
-
 Result<std::vector<Acceptance>> ReadAcceptedLines(const std::string& path) {
   constexpr std::size_t kSizeBytesMax = 1U << 20U;
   const Result<std::string> text = ReadTextStart(path, kSizeBytesMax + 1);
@@ -34,7 +23,7 @@ Result<std::vector<Acceptance>> ReadAcceptedLines(const std::string& path) {
   std::uint64_t number = 0;
   for (std::string line; std::getline(lines, line);) {
     ++number;
-    line = WithSingleBlanks(line);
+    line = report::OneLine(line);
     if (!line.empty() && !line.starts_with('#')) acceptances.push_back({line, {.file = path, .line = number}});
   }
   return acceptances;
@@ -61,8 +50,7 @@ bool Accepts(const Acceptance& acceptance, const Finding& finding, const SetComp
   if (const std::size_t at = text.rfind(kThousandthsTitle);
       at != std::string::npos && finding.measure.aspect == MeasureAspect::kThousandths)
     text.erase(at, kThousandthsTitle.size());
-  return text ==
-         WithSingleBlanks(ChangeWord(finding) + (" " + trace::PrintableLine(FindingTitle(finding, comparison))));
+  return text == report::OneLine(ChangeWord(finding) + (" " + trace::PrintableLine(FindingTitle(finding, comparison))));
 }
 
 }  // namespace kelpie::diff

@@ -7,6 +7,7 @@
 
 #include "checker/diff/number_text.h"
 #include "checker/diff/sets/profile.h"
+#include "trace/value/text.h"
 
 namespace kelpie::diff {
 
@@ -48,8 +49,9 @@ void SeparateScatter(SetComparison& comparison) {
   if (first == comparison.findings.end()) return;
   const std::string example = ShownTitleOf(first->measure) + ": " + first->outcome;
   const std::size_t count = std::erase_if(comparison.findings, is_weak);
-  comparison.notes.push_back(CountText(count, "change") + " may be chance, because the runs of both sides scatter " +
-                             "widely, as in " + example + "; more runs would decide");
+  comparison.notes.push_back(trace::Counted(count, "change") +
+                             " may be chance, because the runs of both sides scatter widely, as in " + example +
+                             "; more runs would decide");
 }
 
 }  // namespace kelpie::diff

@@ -23,6 +23,7 @@
 #include "checker/diff/sets/set_doubts.h"
 #include "trace/diff/run_diff.h"
 #include "trace/value/doubt_kind.h"
+#include "trace/value/text.h"
 
 namespace kelpie::diff {
 
@@ -326,7 +327,7 @@ void ReportShift(SetComparison& comparison) {
   const bool is_slower = slower != shifted.end();
   const Finding& first = is_slower ? *slower : shifted.front();
   const auto amount_text = first.measure.kind == MeasureKind::kLatency ? DurationText : NumberText;
-  std::string text = std::to_string(shifted.size()) + (shifted.size() == 1 ? " latency" : " latencies") +
+  std::string text = trace::Counted(shifted.size(), "latency", "latencies") +
                      " changed only as the others did, as on a " + (is_slower ? "slower" : "faster") +
                      " machine, such as the " + first.outcome + " " + MedianKeyOf(first.measure).title + " from " +
                      amount_text(first.sides[0].center) + " to " + amount_text(first.sides[1].center) +
@@ -343,7 +344,7 @@ void SeparateTimedLines(const LineChanges& lines, SetComparison& comparison) {
       TakeWithEffects(comparison.findings, [&](const Finding& finding) { return lines.FollowsRunTime(finding); });
   if (timed.empty()) return;
   comparison.notes.push_back(
-      "the count of " + CountText(timed.size(), "kind") + " of line, such as `" + timed.front().outcome +
+      "the count of " + trace::Counted(timed.size(), "kind") + " of line, such as `" + timed.front().outcome +
       "`, changed only as the time of a run did; --same-machine counts such changes as findings");
 }
 
@@ -378,12 +379,12 @@ void NoteSmallChanges(std::vector<Finding> small, SetComparison& comparison) {
                                " to " + amount_text(head) + " in the " + FindingTitle(one, comparison));
   }
   if (small.size() > kShownMax)
-    comparison.notes.push_back(CountText(small.size() - kShownMax, "more time") +
+    comparison.notes.push_back(trace::Counted(small.size() - kShownMax, "more time") +
                                " changed significantly, but by less");
 }
 
 std::string CountsText(std::size_t base_count, std::size_t head_count, double rate) {
-  return CountText(base_count, "base run") + " and " + CountText(head_count, "head run") +
+  return trace::Counted(base_count, "base run") + " and " + trace::Counted(head_count, "head run") +
          " are too few for a false-alarm rate of " + PercentText(rate);
 }
 
@@ -500,8 +501,8 @@ Result<SetComparison> CompareSets(const RunSet& base, const RunSet& head, const 
   WarnOfSameRuns(base, head, comparison.warnings);
   ReportIds(base, comparison);
   if (base.unfollowed_count + head.unfollowed_count > 0) {
-    comparison.notes.push_back("the guards of " + CountText(base.unfollowed_count, "base run") + " and " +
-                               CountText(head.unfollowed_count, "head run") +
+    comparison.notes.push_back("the guards of " + trace::Counted(base.unfollowed_count, "base run") + " and " +
+                               trace::Counted(head.unfollowed_count, "head run") +
                                " were not compared, because the specification does not follow them in canonical order; "
                                "`kelpie check` says whether they conform");
   }

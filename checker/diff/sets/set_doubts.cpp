@@ -8,6 +8,7 @@
 #include "checker/diff/sets/profile.h"
 #include "checker/diff/sets/run_set.h"
 #include "trace/value/doubt_kind.h"
+#include "trace/value/text.h"
 
 namespace kelpie::diff {
 
@@ -78,7 +79,8 @@ void WarnOfSameRuns(const RunSet& base, const RunSet& head, trace::Doubts& warni
       std::ranges::count_if(head.digests, [&](const std::string& digest) { return base.digests.contains(digest); })));
   if (count == 0) return;
   warnings.emplace_back(trace::DoubtKind::kSameRuns,
-                        "the base has " + std::to_string(count) + " of the " + CountText(head.run_count, "head run") +
+                        "the base has " + std::to_string(count) + " of the " +
+                            trace::Counted(head.run_count, "head run") +
                             " too, as the same files or as copies with the same time stamps");
 }
 

@@ -1,21 +1,21 @@
 #include "checker/driver/constants/misspelt_names.h"
 
 #include <algorithm>
-#include <cctype>
 #include <filesystem>
 
 #include "checker/load/shared_specs.h"
 #include "tla/resolve/scope.h"
 #include "trace/value/doubt_kind.h"
 #include "trace/value/printable.h"
+#include "trace/value/text.h"
 
 namespace kelpie::driver {
 namespace {
 
 std::string LettersOf(const std::string& name) {
   std::string letters;
-  for (const unsigned char c : name) {
-    if (std::isalnum(c) != 0) letters += static_cast<char>(std::tolower(c));
+  for (const char c : name) {
+    if (trace::IsLetterOrDigit(c)) letters += trace::ToLower(c);
   }
   return letters;
 }

@@ -26,7 +26,7 @@ using EntryPaths = std::set<std::string>;
 std::string WithoutNumbers(const std::string& name) {
   std::string pattern;
   for (const char c : name) {
-    const bool is_digit = c >= '0' && c <= '9';
+    const bool is_digit = trace::IsDigit(c);
     if (!is_digit || !pattern.ends_with('*')) pattern += is_digit ? '*' : c;
   }
   return pattern.find_first_not_of("*.-_") == std::string::npos ? name : pattern;

@@ -18,6 +18,7 @@
 #include "checker/refine/verdict_builder.h"
 #include "checker/symbolic/solver.h"
 #include "trace/value/doubt_kind.h"
+#include "trace/value/text.h"
 
 namespace kelpie::driver {
 
@@ -57,8 +58,8 @@ std::optional<observe::BadInput> FindStrayHidden(const refine::HiddenOptions& hi
   for (const refine::HiddenAction& action : hidden.actions) {
     const auto has = [&](const SpecSide& side) { return side.loaded.program->FindClaimable(action.name) != nullptr; };
     if (std::ranges::any_of(sides, has)) continue;
-    std::string specs;
-    for (const SpecSide& side : sides) specs += (specs.empty() ? "" : ", ") + side.loaded.program->spec->name;
+    const std::string specs =
+        trace::Joined(sides, ", ", [](const SpecSide& side) { return side.loaded.program->spec->name; });
     return observe::BadInput{"unknown-hidden-action", "an action that may be hidden is no disjunct of Next",
                              action.name, "the name of an action of " + specs, "see --hidden"};
   }

@@ -4,6 +4,7 @@
 #include <map>
 
 #include "checker/init/proposal/names.h"
+#include "trace/value/text.h"
 
 namespace kelpie::init {
 
@@ -54,7 +55,7 @@ class Entries {
       for (const Column* const column : {variable_, operation_}) {
         if (column != nullptr) tests.push_back(column->expression + " = " + LiteralOf(*column->At(i)).value_or("\"\""));
       }
-      const std::string test = tests.empty() ? "TRUE" : Listed(tests, " /\\ ");
+      const std::string test = tests.empty() ? "TRUE" : trace::Joined(tests, " /\\ ");
       if (members.size() < kGroupsMax || members.contains(test)) members[test].push_back(i);
     }
     std::vector<ChangeGroup> groups;

@@ -10,6 +10,7 @@
 #include "checker/init/spec/actions.h"
 #include "trace/file/log/stamp_order.h"
 #include "trace/value/doubt_kind.h"
+#include "trace/value/text.h"
 
 namespace kelpie::init {
 
@@ -133,7 +134,7 @@ std::string PhaseTest(const Column& column, Phase wanted, std::set<std::string> 
     if (PhaseOf(&value) == wanted) usual.insert(LiteralOf(value).value_or(""));
   }
   if (usual.size() == 1) return column.expression + " = " + *usual.begin();
-  return column.expression + " \\in {" + Listed({usual.begin(), usual.end()}) + "}";
+  return column.expression + " \\in {" + trace::Joined(usual) + "}";
 }
 
 // The field that says how an operation ended: one of its own that every return has, or else the phase.

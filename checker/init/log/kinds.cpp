@@ -8,6 +8,7 @@
 #include "checker/init/log/sentences.h"
 #include "checker/init/proposal/names.h"
 #include "checker/init/spec/variables.h"
+#include "trace/value/text.h"
 
 namespace kelpie::init {
 
@@ -227,8 +228,7 @@ int SecondFieldScore(const Kind& kind, const Column& column, const std::vector<A
   if (together > alone && together >= kSameName / 2) return 2;
   // Ids divide nothing, even in a field that is called msg.
   const auto is_id = [](const std::string& value) {
-    return value.find(' ') == std::string::npos &&
-           std::ranges::count_if(value, [](char c) { return c >= '0' && c <= '9'; }) >= 3;
+    return value.find(' ') == std::string::npos && std::ranges::count_if(value, trace::IsDigit) >= 3;
   };
   if (!kind.label.empty() && std::ranges::all_of(values, is_id)) return 0;
   // The lines without the first field get their label from the second.
@@ -246,7 +246,7 @@ Kind PartOfKind(const Kind& kind, const Column& second, const std::optional<std:
   if (literal) {
     const trace::Value& value = *second.At(part.lines.front());
     const std::string flag = (value.as_bool() ? "" : "not ") + second.name;
-    part.label = Listed({kind.label, value.kind() == trace::ValueKind::kBool ? flag : value.text()}, " ");
+    part.label = trace::Joined({kind.label, value.kind() == trace::ValueKind::kBool ? flag : value.text()}, " ");
     if (second.values.size() < kind.lines.size()) part.condition += second.PathTest(0) + " /\\ ";
     part.condition += second.expression + " = " + *literal;
     part.selectors = {second.Among(part.lines)};

@@ -223,7 +223,7 @@ std::string Column::PathTest(std::size_t skipped) const {
   std::vector<std::string> tests;
   for (std::size_t i = skipped; i < path.size(); ++i)
     tests.push_back(LiteralOf(path[i].key).value_or("") + " \\in DOMAIN " + path[i].parent);
-  return Listed(tests, " /\\ ");
+  return trace::Joined(tests, " /\\ ");
 }
 
 std::vector<Column> ColumnsOf(const std::vector<Line>& lines, const std::string& root, const std::string& parser) {
@@ -245,7 +245,7 @@ std::optional<Column> FileColumnOf(const std::vector<Line>& lines) {
     for (std::size_t i = 0; i < lines.size(); ++i) {
       std::string name = FileOf(lines[i]);
       if (has_endings) {
-        const auto begins_ending = [](char dot, char c) { return dot == '.' && c >= 'a' && c <= 'z'; };
+        const auto begins_ending = [](char dot, char c) { return dot == '.' && trace::IsLower(c); };
         const auto ending = std::adjacent_find(name.begin() + 1, name.end(), begins_ending);
         if (ending == name.end()) break;
         name.erase(ending, name.end());

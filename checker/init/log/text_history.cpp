@@ -7,6 +7,7 @@
 #include "checker/init/proposal/names.h"
 #include "checker/init/spec/actions.h"
 #include "trace/value/lookup.h"
+#include "trace/value/text.h"
 
 namespace kelpie::init {
 
@@ -77,8 +78,8 @@ std::size_t PairedCount(const std::vector<Line>& lines) {
 
 std::string ParserText(const std::string& parser, const WordOrder& order, const resolve::ResolvedSpec& spec) {
   std::vector<std::string> groups(3, "([-\\\\w]+)");
-  groups[order.phase] = "(" + Listed(kPhaseWords, "|") + ")";
-  std::string pattern = "(?:^|[^-\\\\w])" + Listed(groups, "[^-\\\\w]+");
+  groups[order.phase] = "(" + trace::Joined(kPhaseWords, "|") + ")";
+  std::string pattern = "(?:^|[^-\\\\w])" + trace::Joined(groups, "[^-\\\\w]+");
   for (std::size_t i = 0; i < kValueWordsMax; ++i) pattern += "(?:[^-\\\\w]+([-\\\\w]+))?";
   const auto word = [](std::size_t position) { return "$words[" + std::to_string(position + 1) + "]"; };
   std::string text = "\\* The fields of a line of text.\n" + parser + "($line) ==\n";

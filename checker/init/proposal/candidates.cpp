@@ -5,6 +5,7 @@
 
 #include "checker/init/proposal/element_sets.h"
 #include "checker/init/proposal/names.h"
+#include "trace/value/text.h"
 
 namespace kelpie::init {
 
@@ -87,7 +88,7 @@ int StateSimilarity(const std::string& logged, const std::string& variable) {
   std::erase_if(words, [](const std::string& word) {
     return IsOneOf(word, {"old", "new", "before", "after", "pre", "post", "prev", "len", "length", "size"});
   });
-  return std::max(Similarity(logged, variable), Similarity(Listed(words, "_"), variable) - 1);
+  return std::max(Similarity(logged, variable), Similarity(trace::Joined(words, "_"), variable) - 1);
 }
 
 // Whether the values are arrays, maps, or records whose fields are all of one kind.
@@ -168,8 +169,8 @@ class BindingProposer {
         std::vector<std::size_t> shared;
         std::ranges::set_intersection(group.lines, events, std::back_inserter(shared));
         if (shared.empty()) continue;
-        const std::string keys = Listed(std::vector<std::string>(group.keys.size(), "[*]"), "");
-        AddState({Listed({list.list.expression, " (", group.operation, " ", group.variable, keys, ")"}, ""),
+        const std::string keys = trace::Joined(std::vector<std::string>(group.keys.size(), "[*]"), "");
+        AddState({trace::Joined({list.list.expression, " (", group.operation, " ", group.variable, keys, ")"}, ""),
                   group.variable, group.arguments.empty() ? nullptr : &group.arguments.back(), shared,
                   list.list.PresenceTest(inputs_.envelope.events, events), &group});
       }
@@ -321,7 +322,8 @@ class BindingProposer {
                               Similarity(value.name, variable.name + " " + variable.field));
       if (value.group == nullptr && IsInMessage(*value.column)) similarity = 0;
       if ((variable.is_operator || !variable.field.empty()) && similarity < kSameName) continue;
-      if (variable.is_operator && Listed(WordsOf(value.name), "") != Listed(WordsOf(variable.name), "")) continue;
+      if (variable.is_operator && trace::Joined(WordsOf(value.name), "") != trace::Joined(WordsOf(variable.name), ""))
+        continue;
       // A field of a record yields to a variable with a similar name. Without a name, what the step changes comes
       // first.
       if (!variable.field.empty()) similarity = kWeakSimilarity;
@@ -498,7 +500,7 @@ class BindingProposer {
 
   LoggedField& Add(const LoggedValue& value, Role role, const Comparison& proposed) {
     const auto& [target, way, comparison, reading, variable, key, elements, if_absent] = proposed;
-    const std::string form = Listed({target, way, reading.of_field, reading.of_state});
+    const std::string form = trace::Joined({target, way, reading.of_field, reading.of_state});
     // Each operation has a result of its own.
     auto field = std::ranges::find_if(fields_, [&](const LoggedField& one) {
       return one.name == value.field && (!value.is_result || one.events.contains(rule_index_));

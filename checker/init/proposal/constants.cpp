@@ -104,7 +104,7 @@ std::optional<ConstantProposal> FromElements(const program::Program& program, re
   if (is_covered && !seen.is_of_process && !listed.begin()->starts_with('"')) return std::nullopt;
   const std::string& name = program.spec->constants[constant.index].name;
   ConstantOrigin origin{ConstantOrigin::Form::kAll, seen.fields};
-  const std::string sources = Listed(seen.sources, " and ");
+  const std::string sources = trace::Joined(seen.sources, " and ");
   if (known == 0) return ConstantProposal{name, SetOf(seen.elements), "the values of " + sources, origin};
   origin.base = ValueOf(*ModelOf(program, constant)->term);
   for (const trace::Value& element : origin.base.elements())

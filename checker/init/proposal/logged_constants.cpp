@@ -43,8 +43,8 @@ std::pair<std::string, std::string> PresenceOf(const FieldValues& field, bool ha
   if (field.kind != nullptr) std::ranges::for_each(field.kind->selectors, add);
   const auto count = std::ssize(tests);
   add(field.group != nullptr ? field.group->list : *field.column);
-  return {Listed({tests.begin(), tests.begin() + count}, " /\\ "),
-          Listed({tests.begin() + count, tests.end()}, " /\\ ")};
+  return {trace::Joined({tests.begin(), tests.begin() + count}, " /\\ "),
+          trace::Joined({tests.begin() + count, tests.end()}, " /\\ ")};
 }
 
 // The set of the values that the fields have anywhere in the log.
@@ -54,7 +54,7 @@ std::string LoggedValuesText(const Inputs& inputs, const std::vector<FieldValues
   for (const FieldValues& field : fields) {
     std::string values = "{" + field.column->expression + "}";
     if (const ChangeGroup* const group = field.group)
-      values = Listed(
+      values = trace::Joined(
           {"UNION {", group->entry, "IF ", group->test, " THEN ", values, " ELSE {} : ", group->binder, "}"}, "");
     const auto [before, after] = PresenceOf(field, has_operations);
     conditions[{before, after, values}].insert(field.kind != nullptr ? field.kind->condition : "TRUE");
@@ -62,15 +62,15 @@ std::string LoggedValuesText(const Inputs& inputs, const std::vector<FieldValues
   std::vector<std::string> sets;
   for (const auto& [parts, of_kinds] : conditions) {
     const auto& [before, after, values] = parts;
-    std::string kinds = "(" + Listed({of_kinds.begin(), of_kinds.end()}, ") \\/ (") + ")";
+    std::string kinds = "(" + trace::Joined(of_kinds, ") \\/ (") + ")";
     std::vector<std::string> tests = {before, of_kinds.size() == 1 ? *of_kinds.begin() : "(" + kinds + ")", after};
     std::erase_if(tests, [](const std::string& test) { return test.empty() || test == "TRUE"; });
-    sets.push_back("(IF " + Listed(tests, " /\\ ") + "\n     THEN " + values + " ELSE {})");
+    sets.push_back("(IF " + trace::Joined(tests, " /\\ ") + "\n     THEN " + values + " ELSE {})");
   }
   const std::string line = FreshName(inputs.spec(), "line");
   const std::string position = FreshName(inputs.spec(), "position");
   return "UNION {LET " + line + " == LogLines[" + position + "] IN\n    " +
-         AboutLine(Listed(sets, " \\cup\n    "), line, has_operations) + "\n    : " + position +
+         AboutLine(trace::Joined(sets, " \\cup\n    "), line, has_operations) + "\n    : " + position +
          " \\in DOMAIN LogLines}";
 }
 

@@ -91,7 +91,7 @@ int ComputeSimilarity(std::string_view one, std::string_view other) {
   const std::vector<std::string> words = WordsOf(one);
   std::vector<std::string> unmatched = WordsOf(other);
   if (words.empty() || unmatched.empty()) return 0;
-  if (StemOf(Listed(words, "")) == StemOf(Listed(unmatched, ""))) return kSameName;
+  if (StemOf(trace::Joined(words, "")) == StemOf(trace::Joined(unmatched, ""))) return kSameName;
   if (IsAcronym(words, unmatched) || IsAcronym(unmatched, words)) return 80;
   // The Dice coefficient of the two lists of words.
   const int word_count = static_cast<int>(words.size() + unmatched.size());
@@ -138,7 +138,7 @@ int Similarity(std::string_view one, std::string_view other) {
 }
 
 bool IsOneOf(std::string_view name, std::initializer_list<std::string_view> list) {
-  return std::ranges::count(list, Listed(WordsOf(name), "")) > 0;
+  return std::ranges::count(list, trace::Joined(WordsOf(name), "")) > 0;
 }
 
 bool HasWord(std::string_view name, std::initializer_list<std::string_view> list) {
@@ -149,10 +149,6 @@ bool HasWord(std::string_view name, std::initializer_list<std::string_view> list
 bool IsNameOfNothing(std::string_view name) {
   return IsOneOf(name, {"nil", "null", "none", "noval", "novalue", "nothing", "missing", "absent", "undefined",
                         "notfound", "bottom"});
-}
-
-std::string Listed(const std::vector<std::string>& items, std::string_view separator) {
-  return trace::Joined(items, separator);
 }
 
 }  // namespace kelpie::init

@@ -35,7 +35,4 @@ inline constexpr int kSameName = 100;
   return IsNameOfNothing(name) || name == "defaultInitValue";
 }
 
-// Separated by commas, unless another separator is given.
-[[nodiscard]] std::string Listed(const std::vector<std::string>& items, std::string_view separator = ", ");
-
 }  // namespace kelpie::init

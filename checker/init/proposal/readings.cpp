@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "checker/init/proposal/names.h"
+#include "trace/value/text.h"
 
 namespace kelpie::init {
 
@@ -113,7 +114,7 @@ Reading Readings::NameTable(const std::set<std::string>& texts) const {
   for (const std::string& text : texts) {
     const std::string word = WordLike(text);
     const std::optional<std::string> literal = LiteralOf(trace::Value::String(text));
-    if (!word.empty() && literal) rows += Listed({parameter, " = ", *literal, " -> ", word, "\n    [] "}, "");
+    if (!word.empty() && literal) rows += trace::Joined({parameter, " = ", *literal, " -> ", word, "\n    [] "}, "");
   }
   if (rows.empty()) return {};
   const std::string number = table_names_.empty() ? "" : std::to_string(table_names_.size() + 1);

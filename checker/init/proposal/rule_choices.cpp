@@ -4,6 +4,7 @@
 
 #include "checker/init/proposal/costs.h"
 #include "checker/init/proposal/names.h"
+#include "trace/value/text.h"
 
 namespace kelpie::init {
 
@@ -34,14 +35,14 @@ void FillArgumentsOfHistory(const Inputs& inputs, Rule& rule) {
       if (nothing.empty()) {
         rule.extra_condition += " /\\ " + test;
       } else {
-        argument.text = Listed({"IF", test, "THEN", argument.whole->expression, "ELSE", nothing}, " ");
+        argument.text = trace::Joined({"IF", test, "THEN", argument.whole->expression, "ELSE", nothing}, " ");
       }
     } else if (parameter.domain.type == Type::kBoolean) {
       // An operation that failed reaches no rule.
       if (HasWord(parameter.name, {"ok", "done", "success", "succeeded", "swapped"})) argument.text = "TRUE";
     } else if (parameter.domain.constant && IsUnnamedKey(inputs, parameter)) {
       const std::string& set = inputs.spec().constants[parameter.domain.constant->index].name;
-      argument.text = Listed({"CHOOSE", parameter.open_name, "\\in", set, ": TRUE"}, " ");
+      argument.text = trace::Joined({"CHOOSE", parameter.open_name, "\\in", set, ": TRUE"}, " ");
     }
   }
 }
@@ -116,7 +117,7 @@ Rule RuleChoices::WithLikelyBindings(Rule rule) const {
   }
   // Without an action, a line that has none of these fields says nothing.
   if (rule.action == nullptr && !tests.contains("") && !inputs_.envelope.has_operations)
-    rule.extra_condition = " /\\ ((" + Listed({tests.begin(), tests.end()}, ") \\/ (") + "))";
+    rule.extra_condition = " /\\ ((" + trace::Joined(tests, ") \\/ (") + "))";
   return rule;
 }
 

@@ -45,7 +45,7 @@ std::string HoleText(const Inputs& inputs, const Kind& kind, const std::string& 
   const std::string count = kind.lines.size() == 1 ? "1 line, " : std::to_string(kind.lines.size()) + " lines like ";
   const std::string let = kind.captures.empty() ? "" : "LET " + groups + " == " + kind.captures_inline + " IN ";
   return Comment("  ", count + inputs.envelope.events[kind.lines.front()].place +
-                           (fields.empty() ? "" : ": " + Shortened(Listed(fields), kFieldsBytesMax))) +
+                           (fields.empty() ? "" : ": " + Shortened(trace::Joined(fields), kFieldsBytesMax))) +
          Comment("  ", "\\/ " + let + with_groups(kind.condition) + " /\\ HOLE");
 }
 

@@ -6,6 +6,7 @@
 
 #include "checker/init/proposal/names.h"
 #include "checker/observe/audit/other_value.h"
+#include "trace/value/text.h"
 
 namespace kelpie::init {
 
@@ -36,7 +37,7 @@ void AddSpots(const Value& value, const std::string& field, Spot& spot, const In
   if (LiteralOf(value)) spots[field].push_back({spot.line, spot.path, value});
   spot.path.push_back(0);
   for (const auto& [name, part] : value.fields()) {
-    if (!IsBookkeeping(name, inputs.spec())) AddSpots(part, Listed({field, name}, "."), spot, inputs, spots);
+    if (!IsBookkeeping(name, inputs.spec())) AddSpots(part, trace::Joined({field, name}, "."), spot, inputs, spots);
     ++spot.path.back();
   }
   for (const Value& element : value.elements()) {

@@ -4,14 +4,14 @@
 
 #include "checker/init/proposal/names.h"
 #include "checker/init/trial/module_text.h"
+#include "checker/report/phrases.h"
 #include "trace/file/json_builder.h"
 #include "trace/value/printable.h"
+#include "trace/value/text.h"
 
 namespace kelpie::init {
 
 namespace {
-
-std::string LinesText(std::uint64_t count) { return std::to_string(count) + (count == 1 ? " line" : " lines"); }
 
 std::string LabelText(const FirstMapping& mapping, const FirstMapping::Kind& kind) {
   if (kind.label.empty()) return mapping.kind_field.empty() ? "(all)" : "(other)";
@@ -30,15 +30,12 @@ std::string KindTable(const FirstMapping& mapping) {
   std::size_t count_width = 0;
   for (const FirstMapping::Kind& kind : kinds) {
     label_width = std::max(label_width, LabelText(mapping, kind).size());
-    count_width = std::max(count_width, LinesText(kind.line_count).size());
+    count_width = std::max(count_width, trace::Counted(kind.line_count, "line").size());
   }
   std::string text;
   for (const FirstMapping::Kind& kind : kinds) {
-    std::string label = LabelText(mapping, kind);
-    std::string count = LinesText(kind.line_count);
-    label.resize(label_width, ' ');
-    count.resize(count_width, ' ');
-    text.append("  ").append(label).append("  ").append(count).append("  ");
+    text.append("  ").append(report::Pad(LabelText(mapping, kind), label_width + 2));
+    text.append(report::Pad(trace::Counted(kind.line_count, "line"), count_width + 2));
     text += kind.action.empty() ? "no step; its rule is a comment" : trace::PrintableLine(Shortened(kind.action, 120));
     text += kind.is_by_replay ? "   (guessed by replay)\n" : "\n";
   }
@@ -61,8 +58,9 @@ std::string BindingsText(const FirstMapping& mapping) {
 
 std::string RefutedText(const FirstMapping::Refuted& one) {
   std::string text = (one.is_suspect ? "possible bug: " : "not confirmed: ") + Printable(one.binding) +
-                     "\n  holds on " + std::to_string(one.held_count) + " of " + LinesText(one.line_count) +
-                     " and fails at " + Printable(one.place + (one.reason.empty() ? "" : ": " + one.reason)) + "\n";
+                     "\n  holds on " + std::to_string(one.held_count) + " of " +
+                     trace::Counted(one.line_count, "line") + " and fails at " +
+                     Printable(one.place + (one.reason.empty() ? "" : ": " + one.reason)) + "\n";
   if (one.is_kept) return text + "  The mapping has it, so the check reports this line.\n";
   return one.is_suspect ? text + "  The mapping does not enforce it there. Remove its comment sign to see the report.\n"
                         : text;
@@ -78,15 +76,15 @@ std::string ReplayText(const FirstMapping& mapping) {
     const std::string proviso =
         std::ranges::any_of(mapping.refuted, is_left_out) ? ", apart from the possible bugs: " : ": ";
     return (mapping.is_log_read_whole ? "The log conforms" : "The lines that were read conform") + proviso +
-           LinesText(mapping.lines_read) + ignored + ".\n";
+           trace::Counted(mapping.lines_read, "line") + ignored + ".\n";
   }
   std::string text = "The log conforms for " + std::to_string(replay.explained_count) + " of " +
-                     LinesText(mapping.lines_read) + ". The check then ";
+                     trace::Counted(mapping.lines_read, "line") + ". The check then ";
   if (replay.ignored_count == replay.explained_count) {
     std::uint64_t count = 0;
     for (const FirstMapping::Kind& kind : mapping.kinds) count += kind.action.empty() ? kind.line_count : 0;
     const std::string without_rule =
-        count == 0 ? "" : ", and " + LinesText(count) + (count == 1 ? " has" : " have") + " no rule";
+        count == 0 ? "" : ", and " + trace::Counted(count, "line") + (count == 1 ? " has" : " have") + " no rule";
     text = "No step is accepted" + without_rule + ". The check ";
   }
   text += replay.verdict == kViolates ? "finds a violation"
@@ -102,8 +100,8 @@ std::string EditsText(const FirstMapping& mapping) {
   const FirstMapping::Edits& edits = mapping.edits;
   if (edits.count == 0) return mapping.replay.explained_count == 0 ? "" : "No seeded edit could be tried.\n";
   std::string text = "The mapping notices " + std::to_string(edits.noticed_count) + " of " +
-                     std::to_string(edits.count) + (edits.count == 1 ? " seeded edit" : " seeded edits");
-  if (!edits.unnoticed_fields.empty()) text += ", and none in " + Printable(Listed(edits.unnoticed_fields));
+                     trace::Counted(edits.count, "seeded edit");
+  if (!edits.unnoticed_fields.empty()) text += ", and none in " + Printable(trace::Joined(edits.unnoticed_fields));
   return text + ".\n";
 }
 
@@ -153,8 +151,9 @@ void AddTrialResults(trace::file::JsonBuilder& json, const FirstMapping& mapping
 
 std::string SummaryText(const FirstMapping& mapping, const WrittenFiles& files) {
   std::string text = "wrote " + files.module + (files.model.empty() ? "" : " and " + files.model) + " from ";
-  text += mapping.is_log_read_whole ? LinesText(mapping.lines_read)
-                                    : "the first " + LinesText(mapping.lines_read) + " (--max-lines reads more)";
+  text += mapping.is_log_read_whole
+              ? trace::Counted(mapping.lines_read, "line")
+              : "the first " + trace::Counted(mapping.lines_read, "line") + " (--max-lines reads more)";
   text += mapping.kind_field.empty() ? "; no field distinguishes kinds of lines\n"
                                      : "; " + trace::PrintableLine(mapping.kind_field) + " gives the kind of a line\n";
   text += KindTable(mapping) + BindingsText(mapping) + "order: " + mapping.order + "\n";
@@ -163,7 +162,7 @@ std::string SummaryText(const FirstMapping& mapping, const WrittenFiles& files) 
     text += constant.value.empty() ? " needs a value in " + files.model : " = " + Shortened(constant.value, 80);
     text += ": " + trace::PrintableLine(constant.reason) + "\n";
   }
-  if (!mapping.unpaired_actions.empty()) text += "no rule names " + Listed(mapping.unpaired_actions) + "\n";
+  if (!mapping.unpaired_actions.empty()) text += "no rule names " + trace::Joined(mapping.unpaired_actions) + "\n";
   for (const std::string& note : mapping.notes) text += "warning: " + Printable(note) + "\n";
   for (const FirstMapping::Refuted& one : mapping.refuted) text += RefutedText(one);
   const std::string result = ReplayText(mapping) + EditsText(mapping);

@@ -4,6 +4,7 @@
 #include <set>
 
 #include "checker/init/proposal/names.h"
+#include "trace/value/text.h"
 
 namespace kelpie::init {
 
@@ -246,7 +247,7 @@ std::vector<FirstMapping::Refuted> ConfirmBindings(const Inputs& inputs, const s
     }
   }
   if (!undecided.empty())
-    draft.notes.push_back("no replay could test some comparisons, which are comments: " + Listed(undecided));
+    draft.notes.push_back("no replay could test some comparisons, which are comments: " + trace::Joined(undecided));
   return refuted;
 }
 

@@ -9,6 +9,7 @@
 #include "checker/init/search/review.h"
 #include "checker/init/search/value_repairs.h"
 #include "checker/init/trial/module_text.h"
+#include "trace/value/text.h"
 
 namespace kelpie::init {
 
@@ -208,7 +209,7 @@ void NoteNumbersOfModel(const Inputs& inputs, Draft& draft) {
       numbers.push_back(name);
   }
   if (numbers.empty()) return;
-  draft.notes.push_back("the draft assumes the model's value of " + Listed(numbers) +
+  draft.notes.push_back("the draft assumes the model's value of " + trace::Joined(numbers) +
                         "; if the program has another, run init again with a model file of its values as --config");
 }
 
@@ -216,7 +217,7 @@ void NoteAssumptions(const Inputs& inputs, RuleChoices& choices, Draft& draft) {
   std::vector<std::string> hidden;
   for (const auto& [name, bound] : HiddenActionsOf(inputs, draft)) hidden.push_back(name);
   if (!hidden.empty())
-    draft.notes.push_back("the log fits only if steps of " + Listed(hidden) +
+    draft.notes.push_back("the log fits only if steps of " + trace::Joined(hidden) +
                           " happen without a line, so Hidden has them");
   for (const auto& [slot, value] : draft.start)
     draft.notes.push_back("the run does not begin in Init; LogInit assumes " + StartText(inputs, slot, value));

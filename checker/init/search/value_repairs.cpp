@@ -7,6 +7,7 @@
 #include "checker/init/proposal/names.h"
 #include "checker/init/trial/module_text.h"
 #include "tla/resolve/expr_parts.h"
+#include "trace/value/text.h"
 
 namespace kelpie::init {
 
@@ -63,7 +64,7 @@ std::string ItemText(const Inputs& inputs, const Elements& elements, const std::
       if (is_constant || elements.fields.at(record.fields[i]) == Type::kInteger)
         fields.push_back(record.fields[i] + " |-> " + (is_constant ? SourceText(inputs, value.id) : number));
     }
-    if (fields.size() == elements.fields.size()) return "[" + Listed(fields) + "]";
+    if (fields.size() == elements.fields.size()) return "[" + trace::Joined(fields) + "]";
   }
   return "";
 }
@@ -178,7 +179,7 @@ class ValueFitter {
         for (const std::string number : {"1", "0"}) {
           const std::string item = ItemText(inputs_, variable.elements, number);
           if (item.empty() || length <= 0 || length > kFirstItemsMax) continue;
-          AddStart(slot, "<<" + Listed(std::vector<std::string>(length, item)) + ">>", cost::kStart);
+          AddStart(slot, "<<" + trace::Joined(std::vector<std::string>(length, item)) + ">>", cost::kStart);
         }
       }
     } else if (const auto literal = LiteralOf(*logged_);

@@ -175,7 +175,7 @@ std::string NextText(const program::Program& program) {
     for (const ExprId disjunct : program.expr(program.next).operands)
       names.push_back(NameOfExpression(*program.spec, disjunct));
   }
-  if (std::ranges::count(names, "") == 0) return Listed(names, " \\/ ");
+  if (std::ranges::count(names, "") == 0) return trace::Joined(names, " \\/ ");
   return VariablesText(program) + "' # " + VariablesText(program);
 }
 

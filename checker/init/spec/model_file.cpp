@@ -8,6 +8,7 @@
 #include "checker/load/second_model.h"
 #include "checker/load/spec_loading.h"
 #include "tla/syntax/model_file.h"
+#include "trace/value/text.h"
 
 namespace kelpie::init {
 
@@ -92,7 +93,7 @@ void RemoveUnknownNames(const tla::Diagnostics& diagnostics, LoadedModel& model)
   if (unknown.empty()) return;
   model.text = WithoutNames(model.text, unknown);
   model.repairs.push_back(
-      "the model file names " + Listed({unknown.begin(), unknown.end()}) +
+      "the model file names " + trace::Joined(unknown) +
       ", which the specification does not define; the new model file leaves that out, but "
       "inherits the formulas of the old one, so correct them there or name the new one by --config");
 }

@@ -5,6 +5,7 @@
 #include "checker/init/log/log_sample.h"
 #include "checker/init/proposal/names.h"
 #include "checker/program/formula_parts.h"
+#include "trace/value/text.h"
 
 namespace kelpie::init {
 
@@ -89,8 +90,9 @@ std::vector<Variable> DescribeType(const resolve::ResolvedSpec& spec, const obse
 
 std::string Variable::TextAt(const std::vector<std::string>& index, bool is_primed) const {
   const std::string prime = is_primed ? "'" : "";
-  if (is_operator) return name + (index.empty() ? "" : "(" + Listed(index) + ")") + prime;
-  return name + prime + (index.empty() ? "" : "[" + Listed(index, "][") + "]") + (field.empty() ? "" : "." + field);
+  if (is_operator) return name + (index.empty() ? "" : "(" + trace::Joined(index) + ")") + prime;
+  return name + prime + (index.empty() ? "" : "[" + trace::Joined(index, "][") + "]") +
+         (field.empty() ? "" : "." + field);
 }
 
 bool Variable::IsWrittenBy(const Action& action) const {

@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "checker/init/proposal/names.h"
+#include "trace/value/text.h"
 
 namespace kelpie::init {
 
@@ -81,7 +82,7 @@ std::string EndCondition(const Inputs& inputs, const Draft& draft) {
     ended_count += rule.kind->lines.size();
   }
   if (ended_count < last_lines.size()) return "";
-  return conditions.size() <= 1 ? Listed(conditions) : "(" + Listed(conditions, ") \\/ (") + ")";
+  return conditions.size() <= 1 ? trace::Joined(conditions) : "(" + trace::Joined(conditions, ") \\/ (") + ")";
 }
 
 }  // namespace kelpie::init

@@ -37,14 +37,14 @@ std::string RuleText(const Rule& rule, const Inputs& inputs) {
   if (rule.evidence == Rule::Evidence::kReplay)
     text += Comment("  ", "The names differ. A replay of the log chose this step.");
   if (const std::vector<std::string> unread = UnreadFields(rule); !unread.empty())
-    text += Comment("  ", "Not checked: " + Shortened(Listed(unread), kSampleBytesMax));
+    text += Comment("  ", "Not checked: " + Shortened(trace::Joined(unread), kSampleBytesMax));
   text += "  \\/ " + formula + "\n";
   std::map<std::string, std::vector<std::string>> by_binder;
   for (const Binding& binding : rule.bindings) by_binder[binding.binder].push_back(binding.formula);
   for (const auto& [binder, formulas] : by_binder) {
     text += "       /\\ " +
-            (binder.empty() ? Listed(formulas, "\n       /\\ ")
-                            : "(" + binder + Listed(formulas, "\n             /\\ ") + ")") +
+            (binder.empty() ? trace::Joined(formulas, "\n       /\\ ")
+                            : "(" + binder + trace::Joined(formulas, "\n             /\\ ") + ")") +
             "\n";
   }
   for (const auto& [binding, note] : rule.unconfirmed)
@@ -105,7 +105,7 @@ std::string ExtendsText(const resolve::ResolvedSpec& spec, const std::string& bo
   const bool reads_lines =
       text.find("LogLines[") != std::string::npos || text.find("|-> LineFile") != std::string::npos;
   if (reads_lines && std::ranges::count(modules, "Kelpie") == 0) modules.emplace_back("Kelpie");
-  return "EXTENDS " + Listed(modules) + "\n";
+  return "EXTENDS " + trace::Joined(modules) + "\n";
 }
 
 std::string HiddenText(const std::map<std::string, int>& bounds) {
@@ -153,7 +153,7 @@ std::string OtherLinesText(const std::vector<std::string>& ignored, const std::v
   for (const Rule& rule : rules) undecided += rule.may_be_step ? Comment("  ", "\\/ " + rule.kind->condition) : "";
   if (ignored.empty() && undecided.empty()) return text;
   text += "\n" + Comment("", "These lines are not checked. Remove a kind from here when you give it a rule.");
-  text += "IgnoredLines ==\n  \\/ " + (ignored.empty() ? "FALSE" : Listed(ignored, "\n  \\/ ")) + "\n";
+  text += "IgnoredLines ==\n  \\/ " + (ignored.empty() ? "FALSE" : trace::Joined(ignored, "\n  \\/ ")) + "\n";
   return undecided.empty() ? text : text + Comment("  ", "Add those of these kinds that are no steps:") + undecided;
 }
 
@@ -176,15 +176,15 @@ std::string ActionText(const Rule& rule, const program::Program& program) {
     arguments.push_back(rule.ArgumentText(i));
     if (rule.arguments[i].is_open()) open.push_back(arguments.back());
   }
-  std::string text = (open.empty() ? "" : "\\E " + Listed(open) + " : ") + rule.action->name +
-                     (arguments.empty() ? "" : "(" + Listed(arguments) + ")");
+  std::string text = (open.empty() ? "" : "\\E " + trace::Joined(open) + " : ") + rule.action->name +
+                     (arguments.empty() ? "" : "(" + trace::Joined(arguments) + ")");
   if (rule.others.empty()) return text;
   std::vector<std::string> steps = {text};
   for (const Rule& other : rule.others) steps.push_back(ActionText(other, program));
   for (std::string& step : steps) {
     if (step.starts_with("\\E")) step.insert(0, "(").append(")");
   }
-  return "(" + Listed(steps, " \\/ ") + ")";
+  return "(" + trace::Joined(steps, " \\/ ") + ")";
 }
 
 std::string SourceText(const Inputs& inputs, resolve::ExprId id) {
@@ -203,7 +203,7 @@ std::string StartText(const Inputs& inputs, std::uint32_t slot, const StartValue
   for (std::size_t i = 0; i < variable.keys.size(); ++i)
     text += "[" + key_name(i) + " \\in " + SourceText(inputs, variable.keys[i].set) + " |-> ";
   for (const auto& [key, at_key] : value.by_key)
-    text += Listed({"IF", key_name(0), "=", key, "THEN", at_key, "ELSE "}, " ");
+    text += trace::Joined({"IF", key_name(0), "=", key, "THEN", at_key, "ELSE "}, " ");
   return text + value.common + std::string(variable.keys.size(), ']');
 }
 

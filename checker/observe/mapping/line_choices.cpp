@@ -4,6 +4,8 @@
 #include <charconv>
 #include <string_view>
 
+#include "trace/value/text.h"
+
 namespace kelpie::observe {
 
 namespace {
@@ -12,10 +14,7 @@ constexpr std::string_view kPunctuation = ".,:;!?";
 
 // Without the blanks at its ends; or else without the punctuation at its end, and without a fraction of zeros.
 std::string_view StemOf(std::string_view text) {
-  if (text.starts_with(' ') || text.ends_with(' ')) {
-    text = text.substr(0, text.find_last_not_of(' ') + 1);
-    return text.substr(std::min(text.find_first_not_of(' '), text.size()));
-  }
+  if (text.starts_with(' ') || text.ends_with(' ')) return trace::Trimmed(text, " ");
   text = text.substr(0, text.find_last_not_of(kPunctuation) + 1);
   const std::size_t point = text.find_first_not_of("-0123456789");
   const bool is_whole = point > 0 && point < text.size() && text[point] == '.' && text.find_last_not_of('0') == point;

@@ -6,6 +6,7 @@
 #include "checker/report/text.h"
 #include "trace/value/doubt_text.h"
 #include "trace/value/printable.h"
+#include "trace/value/text.h"
 
 namespace kelpie::report {
 
@@ -20,10 +21,6 @@ std::string WithoutMiddle(std::string_view text) {
   if (text.size() <= kExampleLineLengthMax) return Shorten(text, kExampleLineLengthMax);
   const std::size_t end_at = trace::Utf8Prefix(text, text.size() - (kExampleLineLengthMax - kBeginLength)).size();
   return Shorten(text, kBeginLength) + trace::PrintableLine(std::string(text.substr(end_at)));
-}
-
-std::string CountedEntities(std::uint64_t count) {
-  return std::to_string(count) + (count == 1 ? " entity" : " entities");
 }
 
 std::string LinePlaceText(const std::string& file, std::uint64_t line) {
@@ -89,7 +86,7 @@ std::vector<const EntityCause*> CausesToExplain(const EntityReport& report) {
 std::string FailurePlaceText(const EntityFailure& failure) { return LinePlaceText(failure.file, failure.line); }
 
 std::string CauseSummary(const EntityCause& cause) {
-  return trace::PrintableLine(cause.title) + " (" + CountedEntities(cause.count) + ")";
+  return trace::PrintableLine(cause.title) + " (" + trace::Counted(cause.count, "entity", "entities") + ")";
 }
 
 std::string CauseText(const EntityCause& cause) {
@@ -138,7 +135,7 @@ std::string PendingText(const EntityReport& report) {
 std::string EntitiesHeadline(const CheckCase& c) {
   using enum refine::Verdict;
   const EntityReport& report = *c.entities;
-  std::string out = LogVerdictText(c) + ": " + CountedEntities(report.counts.all);
+  std::string out = LogVerdictText(c) + ": " + trace::Counted(report.counts.all, "entity", "entities");
   if (report.shard)
     out += " in shard " + std::to_string(report.shard->index) + " of " + std::to_string(report.shard->count);
   const auto add = [&](std::uint64_t count, const char* what) {

@@ -322,8 +322,8 @@ void WriteIgnored(std::vector<observe::IgnoredLines> kinds, std::string& out) {
       unlisted_count += lines.count;
       continue;
     }
-    out += "  ignored " + std::to_string(lines.count) + (lines.is_operation ? " operation" : " line") +
-           (lines.count == 1 ? "" : "s") + " with " + PrintableLine(lines.kind);
+    out += "  ignored " + Counted(lines.count, lines.is_operation ? "operation" : "line") + " with " +
+           PrintableLine(lines.kind);
     if (lines.line > 0)
       out += ", first " + PrintableLine(lines.file.substr(lines.file.rfind('/') + 1)) + ":" + std::to_string(lines.line);
     out += "\n";
@@ -591,8 +591,8 @@ std::string ShortPassText(const CheckCase& c, const trace::Doubts& elsewhere) {
   CheckReport shown = ReportOf(c);
   std::erase_if(shown.doubts, [&](const trace::Doubt& doubt) { return std::ranges::count(elsewhere, doubt) > 0; });
   const std::uint64_t answered = c.result.solver.queries - c.result.solver.unknown;
-  const std::string line = PassLine(shown) + (answered > 0 ? "; Z3 answered " + std::to_string(answered) +
-                                                                 (answered == 1 ? " query" : " queries") : "");
+  const std::string line =
+      PassLine(shown) + (answered > 0 ? "; Z3 answered " + trace::Counted(answered, "query", "queries") : "");
   std::erase_if(shown.doubts, [](const trace::Doubt& doubt) { return !doubt.prevents_pass(true); });
   return line + "\n" + trace::DoubtLines(shown.doubts, "  ");
 }
@@ -783,7 +783,7 @@ std::string StatesAtText(const StatesAt& at) {
   if (at.is_rejected()) text += ", which is refused";
   // Later events of other nodes may come before it, and are not looked at.
   if (at.is_rejected() && c.result.orders) text += " among the first " + Counted(c.at, "event");
-  text += ": " + std::to_string(c.frontier.size()) + (c.frontier.size() == 1 ? " state" : " states");
+  text += ": " + Counted(c.frontier.size(), "state");
   if (!c.result.is_complete) text += " found, and others may be possible";
   if (const auto order = OrderTaken(c.result); !std::is_sorted(order.begin(), order.end())) {
     text += ", of the events in the order";
