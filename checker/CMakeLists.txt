@@ -23,11 +23,10 @@ add_subdirectory(diff)
 add_subdirectory(minimize)
 add_subdirectory(init)
 add_subdirectory(drive)
-add_subdirectory(compat)
 
 # The public interface, checker/kelpie.h.
 add_library(kelpie_checker STATIC ${kelpie_exploration_report_sources} kelpie.cpp)
-target_link_libraries(kelpie_checker PUBLIC kelpie_checker_compat kelpie_checker_diff kelpie_checker_drive kelpie_checker_explore kelpie_checker_entities kelpie_checker_init kelpie_checker_minimize kelpie_checker_monitor PRIVATE kelpie_warnings)
+target_link_libraries(kelpie_checker PUBLIC kelpie_checker_diff kelpie_checker_drive kelpie_checker_explore kelpie_checker_entities kelpie_checker_init kelpie_checker_minimize kelpie_checker_monitor PRIVATE kelpie_warnings)
 kelpie_unity(kelpie_checker)
 kelpie_optimise(kelpie_checker checker)
 

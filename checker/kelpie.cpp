@@ -298,8 +298,6 @@ std::vector<report::Warning> WarningsOf(const program::Program& program, bool ch
 
 }  // namespace
 
-trace::order::MergeOptions ReadingOptionsOf(const CheckOptions& options) { return driver::MergeOptionsOf(options); }
-
 Result<TraceResults> CheckTraces(const std::vector<std::string>& traces, const CheckOptions& options) {
   if (traces.empty()) return Failure("there is no trace to check");
   if (traces.size() > 1 && (options.follow || options.checkpoint.is_wanted()))

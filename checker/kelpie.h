@@ -31,8 +31,7 @@
 #include "checker/init/first_mapping.h"
 #include "checker/minimize/minimize_options.h"
 #include "checker/report/results.h"
-#include "checker/value/value_order.h"
-#include "trace/order/merged_trace.h"
+#include "trace/value/event.h"
 
 namespace kelpie {
 
@@ -113,10 +112,6 @@ using MinimizeResult = minimize::MinimizeResult;
                                               const MinimizeOptions& minimize_options);
 // Is an event of the trace rejected, and can the trace be read again?
 [[nodiscard]] bool CanMinimize(const TraceResult& checked);
-
-// How a check reads its trace, for callers that want to see the same events. TraceResult::reading adds what the check
-// took from a mapping and from the log itself.
-[[nodiscard]] trace::order::MergeOptions ReadingOptionsOf(const CheckOptions& options);
 
 // --- Testing a system; checker/drive/output.h renders what the results have beside their verdicts
 

@@ -1,39 +1,6 @@
-# Installs the public headers, the header paths of the releases, and what those include. checker/compat/README.md
-# describes the headers that are generated.
-set(kelpie_released_dir ${PROJECT_BINARY_DIR}/released)
-
-function(kelpie_install_headers)
-  set(lists ${PROJECT_SOURCE_DIR}/cmake/public_headers.txt ${PROJECT_SOURCE_DIR}/checker/compat/released_headers.txt)
-  set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS ${lists})
-  file(REMOVE_RECURSE ${kelpie_released_dir})
-  set(headers "")
-  foreach(list IN LISTS lists)
-    file(STRINGS ${list} lines REGEX "^[^#]")
-    foreach(line IN LISTS lines)
-      string(REPLACE " " ";" paths "${line}")
-      list(POP_FRONT paths header present)
-      list(APPEND headers ${header})
-      if(present MATCHES "^checker/compat/")
-        foreach(part ${PROJECT_SOURCE_DIR}/${header} ${PROJECT_SOURCE_DIR}/${present})
-          if(EXISTS ${part})
-            set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS ${part})
-            file(READ ${part} text)
-            file(APPEND ${kelpie_released_dir}/${header} "${text}")
-          endif()
-        endforeach()
-      elseif(present)
-        file(WRITE ${kelpie_released_dir}/${header} "#pragma once\n#include \"${present}\"\n")
-      endif()
-    endforeach()
-  endforeach()
-
-  # install-node.cmake installs those of impl/.
-  list(FILTER headers EXCLUDE REGEX "^impl/")
-  list(REMOVE_DUPLICATES headers)
-  foreach(component record checker)
-    install(CODE "include([[${CMAKE_CURRENT_FUNCTION_LIST_DIR}/install_headers.cmake]])
-      kelpie_copy_headers(${component} [[${kelpie_released_dir};${PROJECT_SOURCE_DIR}]] [[${headers}]])" COMPONENT ${component})
-  endforeach()
+# kelpie_install_headers(COMPONENT HEADER...): installs the headers and all that they include. Give only headers that
+# the table in docs/embedding.md names; install_api_test compares the two.
+function(kelpie_install_headers component)
+  install(CODE "include([[${CMAKE_CURRENT_FUNCTION_LIST_DIR}/install_headers.cmake]])
+    kelpie_copy_headers([[${PROJECT_SOURCE_DIR}]] [[${ARGN}]])" COMPONENT ${component})
 endfunction()
-
-kelpie_install_headers()

@@ -42,6 +42,4 @@ endforeach()
 install(TARGETS kelpie_node EXPORT kelpie-node ARCHIVE DESTINATION lib/kelpie COMPONENT development
   INCLUDES DESTINATION include/kelpie)
 install(EXPORT kelpie-node NAMESPACE kelpie:: DESTINATION lib/cmake/kelpie COMPONENT development)
-install(FILES impl/actors/actor_type.h impl/actors/execute.h impl/actors/registry.h
-  DESTINATION include/kelpie/impl/actors COMPONENT development)
-install(FILES impl/server/node_main.h DESTINATION include/kelpie/impl/server COMPONENT development)
+kelpie_install_headers(development impl/actors/actor_type.h impl/actors/execute.h impl/server/node_main.h)

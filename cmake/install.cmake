@@ -54,6 +54,7 @@ install(FILES ${kelpie_command_dir}/completion.bash DESTINATION share/bash-compl
 install(FILES ${kelpie_command_dir}/completion.zsh DESTINATION share/zsh/vendor-completions RENAME _kelpie)
 install(FILES ${kelpie_command_dir}/completion.fish DESTINATION share/fish/vendor_completions.d RENAME kelpie.fish)
 
+include(${CMAKE_CURRENT_LIST_DIR}/headers.cmake)
 include(${CMAKE_CURRENT_LIST_DIR}/install-node.cmake)
 install(CODE "execute_process(COMMAND bash [[${CMAKE_CURRENT_LIST_DIR}/install_pages.sh]]
   \"\$ENV{DESTDIR}\${CMAKE_INSTALL_PREFIX}/share/kelpie\" COMMAND_ERROR_IS_FATAL ANY)" ALL_COMPONENTS)

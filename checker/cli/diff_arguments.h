@@ -14,6 +14,7 @@
 
 #include "checker/kelpie.h"
 #include "trace/cli/literal_diff.h"
+#include "trace/io/output_plan.h"
 
 namespace kelpie::cli {
 

@@ -12,10 +12,10 @@
 #include "checker/driver/checkpoint_options.h"
 #include "checker/driver/log/line_order.h"
 #include "checker/eval/eval_types.h"
-#include "checker/os/outside.h"
+#include "checker/os/outside_options.h"
 #include "checker/refine/budget.h"
 #include "checker/refine/solver/guard_options.h"
-#include "trace/file/located_event.h"
+#include "trace/file/unpacked_limit.h"
 #include "trace/order/planted_fault.h"
 
 namespace kelpie {
@@ -67,7 +67,7 @@ struct CheckOptions {
   bool assume_order = false;         // --assume-order
   driver::LineOrder order = driver::LineOrder::kDefault;                               // --order
   bool skip_text = false;                                                              // --skip-text
-  std::uint64_t unpacked_bytes_max = trace::file::ReaderOptions().unpacked_bytes_max;  // --unpacked-bytes-max
+  std::uint64_t unpacked_bytes_max = trace::file::kDefaultUnpackedBytesMax;            // --unpacked-bytes-max
   bool is_depth_first = false;                                                         // --depth-first
   // --max-frontier: reaching budget.frontier_max is inconclusive. If false, the search goes on depth first.
   bool is_frontier_only = false;

@@ -7,21 +7,8 @@
 
 #include "checker/driver/log/mapped_lines.h"
 #include "trace/file/log/step_lines.h"
-#include "trace/file/run.h"
 
 namespace kelpie::driver {
-
-std::vector<report::PlacedEvent> EventsAround(const std::string& trace, std::uint64_t index,
-                                              const trace::order::MergeOptions& reading, std::uint64_t before) {
-  constexpr std::uint64_t kBehind = 20;
-  std::vector<report::PlacedEvent> events;
-  if (trace::file::IsReadOnce(trace) || index == 0) return events;
-  EventStream stream(trace, reading);
-  for (std::uint64_t at = 1; at <= index + kBehind && stream.NextAsWritten() != nullptr; ++at) {
-    if (at + before >= index) events.push_back({at, stream.written().event, stream.where().file, stream.where().line});
-  }
-  return events;
-}
 
 std::vector<refine::EventReference> OwedEvents(const SpecSide& side, const EventStream& trace) {
   std::set<std::uint64_t> wanted;

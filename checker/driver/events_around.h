@@ -1,4 +1,4 @@
-// The events around one of them, read again from the trace: only who wants to see them pays for them.
+// Events that a report shows beside the rejected one. They are read again, so only a failing check pays for them.
 #pragma once
 
 #include <string>
@@ -8,12 +8,6 @@
 #include "checker/driver/spec_side.h"
 
 namespace kelpie::driver {
-
-// Up to `before` events that stand before `index` in the canonical order, itself, and a few behind it. None where the
-// trace cannot be read twice.
-[[nodiscard]] std::vector<report::PlacedEvent> EventsAround(const std::string& trace, std::uint64_t index,
-                                                            const trace::order::MergeOptions& reading,
-                                                            std::uint64_t before = 5'000);
 
 // What the events were since which liveness properties are owed something, by index. Requires: `trace` can rewind.
 // Cost: reads the trace up to the last of them, if there is one.

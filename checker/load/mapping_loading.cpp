@@ -228,11 +228,6 @@ const resolve::ResolvedSpec* MappingFiles::Find(const std::string& spec_name) co
   return found == modules_.end() ? nullptr : found->module.get();
 }
 
-std::vector<std::string> MappingFiles::ModulesFor(const std::string& spec_name) const {
-  const resolve::ResolvedSpec* const module = Find(spec_name);
-  return module == nullptr ? std::vector<std::string>() : module->module_files;
-}
-
 LoadedSpec MappingFiles::LoadProgram(const std::string& spec_file, const std::string& config,
                                      const resolve::ModelOptions& options, tla::SourceMap& sources,
                                      tla::Diagnostics& diagnostics, const std::vector<std::string>& library) const {

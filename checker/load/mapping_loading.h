@@ -23,8 +23,6 @@ class MappingFiles {
 
   // Files of the specs that the mappings are about, in the order of the mappings.
   [[nodiscard]] std::vector<std::string> SpecFiles() const;
-  // Modules of the mapping for this spec, its own among them; none: there is no mapping.
-  [[nodiscard]] std::vector<std::string> ModulesFor(const std::string& spec_name) const;
   // Null: no mapping extends that specification.
   [[nodiscard]] const resolve::ResolvedSpec* Find(const std::string& spec_name) const;
   [[nodiscard]] std::vector<const resolve::ResolvedSpec*> All() const {

@@ -19,7 +19,6 @@ struct OtherModel {
   std::string file;
   std::vector<std::string> added = {};     // its invariants and properties that the program has from it alone
   std::vector<std::string> left_out = {};  // those of F.cfg that F.trace.cfg does not list
-  std::vector<std::string> unused = {};    // what else it says that could hide a violation, each as a clause
 };
 
 // A loaded specification, or diagnostics that say why there is none.

@@ -2,22 +2,14 @@
 #pragma once
 
 #include <ctime>
-#include <memory>
 #include <string>
 
 #include "checker/eval/outside.h"
+#include "checker/os/outside_options.h"
 #include "checker/os/process.h"
 #include "trace/io/output_plan.h"
 
 namespace kelpie::os {
-
-struct OutsideOptions {
-  ProcessLimits limits;      // bytes_max also of files that are read
-  std::string write_folder;  // --allow-write: files inside it may be written; empty: none
-  bool may_execute = false;  // --allow-exec
-  // Keeps the files that the specification reads and writes apart from those of the call; may be null.
-  std::shared_ptr<trace::io::OutputPlan> plan;
-};
 
 // Threads: any, since it changes nothing of its own.
 class ProcessOutside : public eval::Outside {

@@ -10,13 +10,9 @@
 #include <vector>
 
 #include "checker/eval/outside.h"
+#include "checker/os/outside_options.h"
 
 namespace kelpie::os {
-
-struct ProcessLimits {
-  std::size_t bytes_max = std::size_t{64} << 20;  // --max-text: of each output
-  int seconds_max = 60;                           // --max-exec
-};
 
 // `added` goes into this process's own environment. exit_code: 128 + the signal when one ended it.
 // Requires: `command` is not empty.

@@ -2,8 +2,8 @@ find_library(KELPIE_ZLIB_LIBRARY z REQUIRED)
 kelpie_room(checker/report
   SOURCES json/json.cpp json/json_files.cpp json/coverage_json.cpp text/induction_text.cpp
           text/text.cpp text/explore_text.cpp coverage.cpp merged_coverage.cpp text/reason_text.cpp value_phrases.cpp
-          basis.cpp graph.cpp part_name.cpp phrases.cpp shown_repairs.cpp xml.cpp junit.cpp story.cpp html/html.cpp
-          html/html_page.cpp html/html_reason.cpp html/html_states.cpp html/html_story.cpp cause_finder.cpp
+          basis.cpp graph.cpp part_name.cpp phrases.cpp shown_repairs.cpp xml.cpp junit.cpp html/html.cpp
+          html/html_page.cpp html/html_reason.cpp html/html_states.cpp cause_finder.cpp
           packed_run.cpp required_coverage.cpp expected_violation.cpp doubt_merge.cpp entity_causes.cpp
           entity_report.cpp text/entity_text.cpp json/entity_json.cpp html/html_entities.cpp entity_timeline.cpp
           html/html_entities_chart.cpp divergences.cpp text/stuck_text.cpp text/unknown_lines.cpp html/stuck_html.cpp
@@ -15,7 +15,7 @@ kelpie_room(checker/report
 set(page_scripts dom.js unpack.js data.js ids.js state.js actions.js rows.js operations.js times.js lanes.js run.js
   table.js columns.js mentions.js row_view.js timeline.js overview.js chart.js state_view.js step_view.js toolbar.js
   explorer.js main.js)
-set(page_files page.css explorer.css story.css ${page_scripts} loader.js embed.cmake)
+set(page_files page.css explorer.css ${page_scripts} loader.js embed.cmake)
 list(TRANSFORM page_files PREPEND ${CMAKE_CURRENT_SOURCE_DIR}/page/)
 set(page_source ${CMAKE_CURRENT_BINARY_DIR}/page_files.cpp)
 add_custom_command(OUTPUT ${page_source} DEPENDS ${page_files} VERBATIM

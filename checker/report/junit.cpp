@@ -137,10 +137,10 @@ class ExplorationCases {
 
 }  // namespace
 
-std::string CheckJUnit(const std::vector<JUnitCheck>& checks) {
+std::string CheckJUnit(const std::vector<CheckReport>& checks) {
   std::vector<TestCase> tests;
   double seconds = 0;
-  for (const JUnitCheck& c : checks) {
+  for (const CheckReport& c : checks) {
     TestCase one{.class_name = (c.name.empty() ? "" : c.name + ".") + (c.spec.empty() ? "(no spec)" : c.spec) + c.instance,
                  .name = c.trace};
     one.result = ResultOf(c.verdict);
@@ -158,7 +158,7 @@ std::string CheckJUnit(const std::vector<JUnitCheck>& checks) {
 }
 
 std::string CheckJUnit(const std::vector<CheckCase>& cases) {
-  std::vector<JUnitCheck> checks;
+  std::vector<CheckReport> checks;
   for (const CheckCase& c : cases) checks.emplace_back(ReportOf(c)).text = CheckText(c);
   return CheckJUnit(checks);
 }

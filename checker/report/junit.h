@@ -19,10 +19,8 @@
 
 namespace kelpie::report {
 
-using JUnitCheck = CheckReport;
-
 // Each cause of failing entities is a test case. If the causes decide, they replace the test case of the log.
-[[nodiscard]] std::string CheckJUnit(const std::vector<JUnitCheck>& checks);
+[[nodiscard]] std::string CheckJUnit(const std::vector<CheckReport>& checks);
 [[nodiscard]] std::string CheckJUnit(const std::vector<CheckCase>& cases);
 [[nodiscard]] std::string ExploreJUnit(const explore::ExploreResult& result, const program::Program& program,
                                        const tla::SourceMap& sources, double seconds, bool is_deadlock_checked);

@@ -11,11 +11,11 @@
 
 #include "checker/explore/explore_types.h"
 #include "checker/refine/verdict.h"
-#include "checker/report/story.h"
 #include "checker/symbolic/solver_types.h"
 #include "tla/source/diagnostic.h"
 #include "trace/file/input_counts.h"
 #include "trace/file/read_warning.h"
+#include "trace/value/event.h"
 
 namespace kelpie::trace::order {
 struct MergeOptions;
@@ -74,7 +74,6 @@ struct CheckCase {
   bool is_config_of_mapping = false;           // the model file was found beside the mapping
   std::uint64_t at = 0;                        // --at: the last event that was looked at
   std::vector<eval::State> frontier;           // --at: the states that explain the events up to there
-  std::vector<PlacedEvent> around;             // for a page without an explorer; callers fill it with EventsAround
   std::vector<refine::EventReference> owed_since;  // events since which liveness properties are owed something
   std::vector<StuckEvent> stuck;                   // of the other nodes, if nothing says which one had to go first
   std::string name;                                // of the check in the project file; empty: there is none

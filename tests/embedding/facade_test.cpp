@@ -11,7 +11,6 @@
 
 #include "checker/cli/verb_support.h"
 #include "checker/cli/verbs.h"
-#include "checker/driver/events_around.h"
 #include "checker/kelpie.h"
 #include "checker/os/interrupt.h"
 #include "checker/os/process.h"
@@ -101,17 +100,6 @@ TEST_F(Facade, ResultsAreInTheOrderOfTheTraces) {
   EXPECT_EQ(RejectedEvent(results[2]), 2U);
   // A result owns the text of its specification.
   EXPECT_THAT(report::CheckText(results[2]), HasSubstr("holder = \"none\""));
-}
-
-// No verb calls these two functions, but a release has installed them.
-TEST_F(Facade, AProgramCanListTheEventsThatLedToAViolation) {
-  TraceResult checked = Check(std::string(kTake) + kTake);
-  checked.around = driver::EventsAround(checked.trace, RejectedEvent(checked), *checked.reading);
-  EXPECT_EQ(checked.around.size(), 2U);
-  const report::Story story = report::TellStory(checked.around, checked.result);
-  ASSERT_EQ(story.events.size(), 2U);
-  EXPECT_THAT(story.events[0].roles, ::testing::Contains("wrote holder"));
-  EXPECT_TRUE(story.events[1].is_refused);
 }
 
 TEST_F(Facade, ADoubtRemovesThePassOfAnExploration) {

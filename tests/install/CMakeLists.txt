@@ -5,8 +5,8 @@ add_library(install_recorder_program OBJECT EXCLUDE_FROM_ALL recorder_program.cp
 target_link_libraries(install_recorder_program PRIVATE kelpie::record)
 add_library(install_cell_node OBJECT EXCLUDE_FROM_ALL ${PROJECT_SOURCE_DIR}/examples/node/cell_node.cpp)
 target_link_libraries(install_cell_node PRIVATE kelpie::node)
-add_library(install_api_program OBJECT EXCLUDE_FROM_ALL api_program.cpp released_program.cpp)
-target_include_directories(install_api_program PRIVATE ${PROJECT_SOURCE_DIR} ${PROJECT_BINARY_DIR}/released)
+add_library(install_api_program OBJECT EXCLUDE_FROM_ALL api_program.cpp)
+target_include_directories(install_api_program PRIVATE ${PROJECT_SOURCE_DIR})
 target_link_libraries(install_api_program PRIVATE kelpie_checker)
 
 if(KELPIE_SANITIZE)

@@ -1,12 +1,14 @@
-// Calls every function of the headers that the manual names, and the entry points of trace/README.md and
-// tla/README.md. It writes its files into the current folder.
+// Calls every function of the headers that the manual names. It writes its files into the current folder, and needs
+// the command `kelpie` on the PATH.
 #include <array>
+#include <cstdlib>
 #include <fstream>
+#include <iostream>
 #include <memory>
 #include <string>
+#include <string_view>
 #include <vector>
 
-#include "api_expect.h"
 #include "checker/diff/output/output.h"
 #include "checker/drive/output.h"
 #include "checker/kelpie.h"
@@ -14,20 +16,23 @@
 #include "checker/report/json.h"
 #include "checker/report/junit.h"
 #include "checker/report/text.h"
-#include "checker/report/witness.h"
 #include "impl/actors/execute.h"
 #include "impl/server/node_main.h"
-#include "tla/resolve/load.h"
-#include "trace/diff/run_diff.h"
-#include "trace/file/trace_writer.h"
-#include "trace/io/output_file.h"
-#include "trace/io/output_plan.h"
-#include "trace/io/program.h"
 #include "trace/record/live_recorder.h"
-#include "trace/value/proto.h"
+
+// Ends the program if the condition is false.
+#define EXPECT(...) Expect(static_cast<bool>(__VA_ARGS__), #__VA_ARGS__, __LINE__)
 
 namespace kelpie::api_test {
 namespace {
+
+void Expect(bool holds, const char* condition, int line) {
+  if (holds) return;
+  std::cerr << __FILE__ << ":" << line << ": FAILED: " << condition << "\n";
+  std::_Exit(1);
+}
+
+bool Has(std::string_view text, std::string_view part) { return text.find(part) != std::string_view::npos; }
 
 // `moves` has a letter for each event: U for Up, D for Down.
 std::string WriteMoves(const std::string& name, std::string_view moves) {
@@ -76,7 +81,7 @@ void CallChecks() {
   EXPECT(report::UnseenText(ride).empty() && report::OrderTaken(ride.result).empty());
   EXPECT(Has(report::VerdictsText({crash, crash}), "2 specifications"));
   EXPECT(Has(report::CheckJUnit(results), "crash.jsonl"));
-  EXPECT(Has(report::CheckJUnit(std::vector{report::JUnitCheck{.trace = "stairs"}}), "stairs"));
+  EXPECT(Has(report::CheckJUnit(std::vector{report::CheckReport{.trace = "stairs"}}), "stairs"));
   EXPECT(Has(report::CheckHtml(results, "Three rides"), "Three rides"));
   report::OtherCoverage other;
   const auto coverage = report::MergeCoverage(results, other);
@@ -91,9 +96,7 @@ void CallStateFunctions() {
   const report::StatesAt at{&top, Evaluate(top, "floor * 111", options).value()};
   EXPECT(Has(report::StatesAtText(at), "222") && Has(report::StatesAtJson({at}, 0), "222"));
 
-  options = LiftOptions();
-  options.budget.is_witness_wanted = true;
-  std::ofstream("ride.witness") << report::WitnessLines(CheckTraces({"ride.jsonl"}, options).value(), {});
+  EXPECT(std::system("kelpie check ride.jsonl --spec Lift.tla --witness ride.witness") == 0);
   const RecheckResult rechecked = Recheck("ride.witness").value();
   EXPECT(report::ExitOf(rechecked.outcome) == 0 && Has(report::RecheckJson(rechecked), "holds"));
   EXPECT(Has(report::RecheckText("ride.witness", rechecked), "3 steps"));
@@ -121,7 +124,6 @@ void CallComparisons() {
   const diff::RunComparison runs = DiffRuns(WriteMoves("top.jsonl", "UU"), "short.jsonl", options).value();
   EXPECT(diff::DivergingEvent(runs.specs.at(0), 1) == 2 && Has(diff::RunsText(runs), "differ"));
   EXPECT(Has(diff::RunsJson(runs, 1), "differs") && Has(diff::RunsHtml(runs), "short.jsonl"));
-  EXPECT(diff::ExploredRunsHtml(runs, {}) == diff::RunsHtml(runs));
 
   std::vector<std::string> before;
   std::vector<std::string> after;
@@ -167,15 +169,6 @@ void CallModelChecker() {
   EXPECT(Has(report::ParseJson({{.file = "Lift.tla"}}, sources, 0), "kelpie.parse/1"));
 }
 
-void CallFrontEnd() {
-  tla::SourceMap sources;
-  tla::Diagnostics diagnostics;
-  const auto spec = resolve::LoadSpec("Lift.tla", {}, sources, diagnostics);
-  EXPECT(spec != nullptr);
-  EXPECT(resolve::LoadModel("Lift.cfg", *spec, {}, sources, diagnostics) != nullptr);
-  EXPECT(resolve::DefaultModel(*spec, {}, sources, diagnostics) != nullptr);
-}
-
 void CallRecorder() {
   auto recorder = trace::record::LiveRecorder::Open({.directory = "recorded"});
   EXPECT(recorder.ok());
@@ -190,23 +183,6 @@ void CallRecorder() {
   (void)recorder->recovery();
   EXPECT(recorder->Close().ok());
   EXPECT(CheckTraces({"recorded"}, LiftOptions()).value().at(0).result.event_count == 2);
-}
-
-void CallTraceFiles() {
-  const trace::Event up = Move("Up", 1);
-  EXPECT(*trace::DecodeEvent(trace::EncodeEvent(up)) == up);
-  auto writer = trace::file::TraceWriter::Create("up.ktrace", CarHeader());
-  EXPECT(writer.ok() && writer->Append(up).ok() && writer->Close().ok());
-  trace::file::LocatedEvent first;
-  auto reader = trace::file::TraceReader::Open("up.ktrace");
-  EXPECT(reader.ok() && *reader->Next(first) && first.event == up);
-  auto merged = trace::order::MergedTrace::Open({"short.jsonl"}, ReadingOptionsOf({}));
-  EXPECT(merged.ok() && *merged->Next(first) && first.event.claims.at(0).action == "Up");
-  EXPECT(trace::diff::CompareRuns({"ride.jsonl"}, {"ride.jsonl"}, {})->equal);
-  trace::io::OutputPlan plan;
-  plan.AddInput("ride.jsonl");
-  plan.AddOutput({.option = "--out", .path = "ride.jsonl"});
-  EXPECT(!plan.Check().ok() && trace::io::OutputFile("written.txt").Write("text\n").ok());
 }
 
 // Rings a bell through a tool, and keeps what the tool returned.
@@ -232,19 +208,16 @@ void CallNode() {
   EXPECT(server::NodeMain(words.size(), words.data(), types) == 0);
 }
 
-int CallAll(std::ostream& out, std::ostream& /*err*/) {
+void CallAll() {
   for (const auto call : {WriteLift, CallChecks, CallStateFunctions, CallDrive, CallComparisons, CallModelChecker,
-                          CallFrontEnd, CallRecorder, CallTraceFiles, CallReleasedForms})
+                          CallRecorder, CallNode})
     call();
-  out << "the checker and the recorder work\n";
-  return 0;
 }
 
 }  // namespace
 }  // namespace kelpie::api_test
 
 int main() {
-  const int exit = kelpie::trace::io::RunProgram(kelpie::api_test::CallAll);
-  kelpie::api_test::CallNode();
-  return exit;
+  kelpie::api_test::CallAll();
+  std::cout << "the checker, the recorder and the node work\n";
 }

@@ -71,43 +71,38 @@ TEST(TidyTest, NoHandlerTakesAnImpossibleSizeForALackOfMemory) {
   }
 }
 
-TEST(TidyTest, TheFacadeIncludesNoEngine) {
+// The headers in the table of the manual, and all that they include.
+std::set<std::string> InstalledHeaders() {
+  const std::vector<std::string>& page = Repository().Find("docs/embedding.md")->lines;
+  std::vector<std::string> open;
+  for (auto line = std::ranges::find(page, "## Installed headers"); line != page.end(); ++line) {
+    for (const std::string& word : Split(*line, '`')) {
+      if (word.ends_with(".h")) open.push_back(word);
+    }
+  }
   std::set<std::string> included;
-  for (std::vector<std::string> open = {"checker/kelpie.h"}; !open.empty();) {
+  while (!open.empty()) {
     const SourceFile* const file = Repository().Find(open.back());
+    EXPECT_NE(file, nullptr) << open.back();
     open.pop_back();
     if (file == nullptr || !included.insert(file->path).second) continue;
     for (const std::string& line : file->lines) {
       if (line.starts_with("#include \"")) open.push_back(Split(line, '"').at(1));
     }
   }
-  EXPECT_TRUE(included.contains("checker/refine/verdict.h"));
-  for (const char* engine : {"eval/evaluator.h", "refine/frontier.h", "symbolic/solver.h", "explore/explorer.h",
-                             "liveness/liveness.h", "observe/mapping.h"}) {
-    EXPECT_FALSE(included.contains(std::string("checker/") + engine)) << engine;
-  }
+  return included;
 }
 
-TEST(TidyTest, PublicHeadersIncludeOnlyPublicHeaders) {
-  const std::vector<std::string>& listed = Repository().Find("cmake/public_headers.txt")->lines;
-  EXPECT_GT(listed.size(), 100U);
-  for (const std::string& path : listed) {
-    if (path.starts_with('#')) continue;
-    const SourceFile* const header = Repository().Find(path);
-    ASSERT_NE(header, nullptr) << path;
-    for (const std::string& line : header->lines) {
-      if (!line.starts_with("#include \"")) continue;
-      EXPECT_EQ(std::ranges::count(listed, Split(line, '"').at(1)), 1) << path << " makes a header public: " << line;
-    }
-  }
-}
-
-TEST(TidyTest, ReleasedHeadersStayAvailable) {
-  const std::vector<std::string>& listed = Repository().Find("checker/compat/released_headers.txt")->lines;
-  EXPECT_EQ(listed.size(), 888U) << "only a release adds paths, and none is removed";
-  for (const std::string& line : listed) {
-    EXPECT_TRUE(line.starts_with('#') || Repository().Find(Split(line, ' ').back()) != nullptr)
-        << line << " is gone; see checker/compat/README.md";
+TEST(TidyTest, TheInstalledHeadersAreFewAndIncludeNoEngine) {
+  const std::set<std::string> installed = InstalledHeaders();
+  EXPECT_TRUE(installed.contains("checker/refine/verdict.h"));
+  EXPECT_LE(installed.size(), 100U) << "declare a type forward, or give it a small header of its own";
+  for (const char* engine :
+       {"checker/eval/evaluator.h", "checker/refine/frontier.h", "checker/symbolic/solver.h",
+        "checker/explore/explorer.h", "checker/liveness/liveness.h", "checker/observe/mapping.h",
+        "trace/file/trace_reader.h", "trace/record/drain.h"}) {
+    EXPECT_TRUE(Repository().Exists(engine)) << engine;
+    EXPECT_FALSE(installed.contains(engine)) << engine;
   }
 }
 

@@ -12,6 +12,7 @@
 #include <utility>
 #include <vector>
 
+#include "trace/file/unpacked_limit.h"
 #include "trace/value/event.h"
 #include "trace/value/result.h"
 
@@ -26,7 +27,6 @@ class LogCache;       // log/log_cache.h
 struct ResentLines;   // log/resent_lines.h
 class StampMeanings;  // log/stamp_meanings.h
 struct StampOrder;    // log/stamp_order.h
-struct StepLines;
 struct TimeStamp;     // log/time_stamp.h
 
 // Whether a rule takes the line.
@@ -101,7 +101,7 @@ struct ReaderOptions {
   // For files that are still written: called at the end of one, which is looked at again when it gives true. Not asked
   // once the file is closed: by `end` events of all its nodes, or by the trailer of a .ktrace file.
   std::function<bool(const std::string& file)> wait;
-  std::uint64_t unpacked_bytes_max = 4ULL << 30U;  // of a gzip or zstd file; more: kTooLong
+  std::uint64_t unpacked_bytes_max = kDefaultUnpackedBytesMax;  // of a gzip or zstd file; more: kTooLong
   bool skip_text = false;                          // skip lines of text, and the text around a line's JSON
   bool is_verbatim = false;                        // with is_foreign: no field name is reserved
   bool allows_plain_clocks = false;                // the caller handles LocatedEvent::has_plain_clock
@@ -123,7 +123,6 @@ struct ReaderOptions {
   bool is_read_again = false;            // so the parsed lines are worth keeping in `cache`
   // It is asked about the few lines whose times raise a doubt or an error, or settle one. Null: each line is a step.
   IsStep is_step = {};
-  std::shared_ptr<const StepLines> step_lines = {};  // a released member, which `late_lines` replaces
   std::shared_ptr<StampMeanings> stamp_meanings = {};    // null: each reader of a log settles its own
   std::shared_ptr<const ResentLines> resent_lines = {};  // not null: these lines are left out
   std::shared_ptr<LateLines> late_lines = {};            // null: the stamps of ignored lines count like any others

@@ -20,18 +20,11 @@
 
 #include "trace/file/trace_writer.h"
 #include "trace/record/definitions.h"
+#include "trace/record/drain_counters.h"
 #include "trace/record/ring_layout.h"
 #include "trace/value/result.h"
 
 namespace kelpie::trace::record {
-
-struct DrainCounters {
-  std::uint64_t event_count = 0;       // taken from rings
-  std::uint64_t lost_count = 0;        // reported as lost; the highest ticket count means at least so many
-  std::uint64_t hole_count = 0;        // seqs taken by threads that were killed before they published
-  std::uint64_t unwritable_count = 0;  // events no format can carry, written as lost(1)
-  std::uint64_t torn_bytes = 0;        // cut off from files that end in half a frame
-};
 
 enum class DrainStart : std::uint8_t { kNew, kResume };
 

@@ -13,6 +13,8 @@
 
 #include "trace/file/run.h"
 #include "trace/record/definitions.h"
+#include "trace/record/drain.h"
+#include "trace/record/ring_files.h"
 #include "trace/value/event_names.h"
 #include "trace/value/proto.h"
 

@@ -6,6 +6,8 @@
 #include <vector>
 
 #include "trace/record/definitions.h"
+#include "trace/record/drain.h"
+#include "trace/record/ring_files.h"
 #include "trace/value/proto.h"
 
 namespace kelpie::trace::record {

@@ -11,11 +11,12 @@
 #include <cstdint>
 #include <string>
 
-#include "trace/record/drain.h"
-#include "trace/record/ring_files.h"
+#include "trace/record/drain_counters.h"
 #include "trace/value/result.h"
 
 namespace kelpie::trace::record {
+
+class DirectoryLock;  // ring_files.h
 
 struct Recovery {
   bool was_needed = false;  // a recorder had not been closed

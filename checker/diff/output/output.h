@@ -4,13 +4,17 @@
 #pragma once
 
 #include <array>
+#include <cstddef>
+#include <cstdint>
 #include <memory>
 #include <string>
 
-#include "checker/diff/pair/run_comparison.h"
-#include "checker/diff/revisions.h"
-#include "checker/diff/sets/set_comparison.h"
-#include "checker/report/packed_run.h"
+#include "checker/diff/failure.h"
+#include "checker/diff/results.h"
+
+namespace kelpie::report {
+struct PackedRun;  // packed_run.h
+}  // namespace kelpie::report
 
 namespace kelpie::diff {
 
@@ -18,22 +22,7 @@ namespace kelpie::diff {
 [[nodiscard]] std::string RunsJson(const RunComparison& comparison, int exit);
 // The two runs under the first specification of their comparison. A run that is null gets no explorer.
 using ExploredRuns = std::array<std::shared_ptr<const report::PackedRun>, 2>;
-[[nodiscard]] std::string ExploredRunsHtml(const RunComparison& comparison, const ExploredRuns& runs);
-// RunsHtml(comparison) and RunsHtml(comparison, runs). It is an object, so that it can be passed as either function.
-inline constexpr struct RunsRenderer {
-  using Plain = std::string (*)(const RunComparison&);
-  using Explored = decltype(&ExploredRunsHtml);
-  [[nodiscard]] std::string operator()(const RunComparison& comparison, const ExploredRuns& runs = {}) const {
-    return ExploredRunsHtml(comparison, runs);
-  }
-  // NOLINTBEGIN(google-explicit-constructor)
-  operator Plain() const {
-    return [](const RunComparison& comparison) { return ExploredRunsHtml(comparison, {}); };
-  }
-  operator Explored() const { return ExploredRunsHtml; }
-  RunsRenderer operator&() const { return *this; }
-  // NOLINTEND(google-explicit-constructor)
-} RunsHtml;
+[[nodiscard]] std::string RunsHtml(const RunComparison& comparison, const ExploredRuns& runs = {});
 // The event of one run that differs from the other run, or else its last equal one. 0: there is none.
 [[nodiscard]] std::uint64_t DivergingEvent(const SpecComparison& spec, std::size_t side);
 

@@ -5,6 +5,8 @@
 #include "checker/diff/output/frame.h"
 #include "checker/diff/output/open_json.h"
 #include "checker/diff/output/output.h"
+#include "checker/diff/step.h"
+#include "checker/report/packed_run.h"
 #include "checker/report/phrases.h"
 #include "trace/diff/run_diff.h"
 #include "trace/value/printable.h"
@@ -341,7 +343,7 @@ trace::file::JsonBuilder OpenRunsJson(const RunComparison& comparison, int exit)
 
 std::string RunsJson(const RunComparison& comparison, int exit) { return CloseJson(OpenRunsJson(comparison, exit)); }
 
-std::string ExploredRunsHtml(const RunComparison& comparison, const ExploredRuns& runs) {
+std::string RunsHtml(const RunComparison& comparison, const ExploredRuns& runs) {
   report::HtmlPage html(kPageTitle);
   for (const SpecComparison& spec : comparison.specs) {
     const int exit = trace::diff::ExitOfComparison(!spec.divergence, comparison.warnings, comparison.is_strict);

@@ -10,6 +10,7 @@
 #include "checker/diff/output/output.h"
 #include "checker/diff/sets/finding_text.h"
 #include "checker/diff/sets/grouping.h"
+#include "checker/diff/sets/profile.h"
 #include "checker/report/phrases.h"
 #include "trace/diff/run_diff.h"
 #include "trace/value/printable.h"

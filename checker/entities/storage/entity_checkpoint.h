@@ -28,7 +28,6 @@ struct EntityCheckpoint {
   std::vector<std::string> workers = {};  // as Worker::Save returns them
   std::vector<std::string> failed = {};   // as Worker::SaveFailed returns them
   std::vector<std::string> timers = {};   // as Timekeeper::Save returns them; empty: there was no tick
-  bool has_hidden_actions = false;        // nothing reads it, but released programs may set it
 };
 
 // An empty checkpoint of the check.

@@ -35,9 +35,6 @@ class SymbolicFrontier {
 
   // The steps that are found are noted in the last two. All outlive the object.
   SymbolicFrontier(Stepper& stepper, CoverageTracker& coverage, History& history);
-  // Released programs may call this form.
-  SymbolicFrontier(Stepper& stepper, CoverageTracker& coverage, VacuityTracker& /*vacuity*/, History& history)
-      : SymbolicFrontier(stepper, coverage, history) {}
   ~SymbolicFrontier();
 
   // Whether it may begin at a step. False with hidden actions, with liveness properties, and without the solver.

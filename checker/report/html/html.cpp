@@ -98,7 +98,6 @@ void WriteDetails(const CheckCase& c, const CheckReport& shown, HtmlPage& html) 
   } else if (is_explained) {
     WriteExplanations(c, html);
     WriteStuckEvents(c, html);
-    if (!c.run && !c.around.empty()) WriteStory(c, html);
     WriteStates(c, html);
   } else if (c.result.verdict != Verdict::kConforms) {
     html.Put("pre", "", CheckText(c));

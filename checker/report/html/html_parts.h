@@ -9,7 +9,6 @@ namespace kelpie::report {
 // The files of page/, which the build embeds.
 [[nodiscard]] std::string_view PageStyle();
 [[nodiscard]] std::string_view ExplorerStyle();
-[[nodiscard]] std::string_view StoryStyle();
 [[nodiscard]] std::string_view ExplorerScript();
 [[nodiscard]] std::string_view LoaderScript();  // starts the packed ExplorerScript()
 // A whole page with PageStyle() and `more_style`.
@@ -22,8 +21,6 @@ void WriteReason(const CheckCase& c, HtmlWriter& html);
 void WriteExplanations(const CheckCase& c, HtmlWriter& html);
 // The part of that which one explanation has alone: its remark, its conjuncts and what they forbid.
 void WriteConjuncts(const refine::Explanation& explanation, const CheckCase& c, HtmlWriter& html);
-// The events of CheckCase::around that led there, with a lane for each node. An explorer shows more.
-void WriteStory(const CheckCase& c, HtmlWriter& html);
 // What the event says of each place, before and after; the whole state.
 void WriteStates(const CheckCase& c, HtmlWriter& html);
 // Actions by how often they were taken; what the trace says nothing about.

@@ -21,7 +21,6 @@ endfunction()
 
 embed(PageStyle "[<&]" page.css)
 embed(ExplorerStyle "[<&]" explorer.css)
-embed(StoryStyle "[<>&]" story.css)
 embed(ExplorerScript "src=|url\\(|fetch\\(|href=" ${SCRIPTS})
 embed(LoaderScript "</?script|<!--|]]>" unpack.js loader.js)
 file(WRITE ${OUTPUT} "${source}}\n")

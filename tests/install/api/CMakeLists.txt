@@ -3,7 +3,5 @@ cmake_minimum_required(VERSION 3.25)
 project(api LANGUAGES CXX)
 
 find_package(kelpie REQUIRED COMPONENTS record checker node)
-add_executable(api_program ../api_program.cpp ../released_program.cpp)
+add_executable(api_program ../api_program.cpp)
 target_link_libraries(api_program PRIVATE kelpie::checker kelpie::record kelpie::node)
-# Every header that has moved or has a wrapper compiles.
-set_source_files_properties(../released_program.cpp PROPERTIES COMPILE_OPTIONS "-include;${CMAKE_SOURCE_DIR}/../generated_headers.h")

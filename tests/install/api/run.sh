@@ -13,20 +13,25 @@ expect_none() {
   fi
 }
 
-sed '/^#/d; s/ .*//' "$source/cmake/public_headers.txt" "$source/checker/compat/released_headers.txt" | sort -u >listed
-grep -rhoE '^#include "[^"]+' "$prefix/include/kelpie" | cut -d'"' -f2 | sort -u - listed >allowed
-find "$prefix/include/kelpie" -type f -printf '%P\n' | sort >installed
-comm -23 listed installed | expect_none 'these headers are not installed'
-comm -13 allowed installed | expect_none 'these headers are installed, and neither listed nor included'
+# Each header of the manual's table compiles alone, and the compiler reads all that is installed.
+# shellcheck disable=SC2016
+sed -n '/^## Installed headers/,$p' "$source/docs/embedding.md" | cut -s -d'|' -f3 | grep -oE '`[a-z_/]+\.h`' | tr -d '`' >named
+ln -s "$prefix/include/kelpie" include
+while read -r header; do
+  "${CXX:-c++}" -std=c++20 -fsyntax-only -Iinclude -MD -MF used.d -x c++ - <<<"#include \"$header\""
+  tr ' ' '\n' <used.d | sed -n 's|^include/||p'
+done <named | sort -u >needed
+find include/ -type f -printf '%P\n' | sort >installed
+comm -3 needed installed | expect_none 'the installed headers differ from the named ones and those that they include'
+tail -n +101 installed | expect_none 'more than 100 headers are installed'
 
 # shellcheck disable=SC2016
 sed -n '/^## Functions/,/^## Checking/p' "$source/docs/embedding.md" | cut -s -d'|' -f2 | grep -oE '`\w+`' | tr -d '`' |
   while read -r name; do grep -qE "\b${name}[(:]" api_program.cpp || echo "$name"; done |
   expect_none 'api_program.cpp does not call these functions of the manual'
 
-sed -n 's/^\([^# ]*\) .*/#include "\1"/p' "$source/checker/compat/released_headers.txt" | grep -v '""' >generated_headers.h
 cmake -S api -B api/build -G Ninja -DCMAKE_PREFIX_PATH="$prefix"
 ninja -C api/build
 mkdir files
 cd files
-../api/build/api_program
+PATH=$prefix/bin:$PATH ../api/build/api_program

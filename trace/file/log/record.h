@@ -55,7 +55,6 @@ struct Translation {
   std::optional<DoubtKind> doubt;      // empty: all of the record was read
   std::string warning;
   InnerLines::Cause inner_cause = InnerLines::Cause::kLineEnds;
-  std::vector<std::string> inner_json;  // a released member; the readers fill `inner_lines`
   std::optional<TimeTie> tie;
   Continuation continuation;
   bool is_continued = false;  // an indented line follows, so a quote may stay open
@@ -72,7 +71,6 @@ struct Translation {
     ambiguous.clear();
     own_names.clear();
     doubt.reset();
-    inner_json.clear();
     inner_lines.clear();
     tie.reset();
     continuation = {};

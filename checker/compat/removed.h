@@ -1,2 +1,0 @@
-// A release had an internal header at this path. Its declarations have been removed.
-#pragma once
