@@ -32,9 +32,10 @@ trace::Doubts MergeAcceptances(std::vector<EntityShard>& shards, std::vector<rep
   std::map<std::string, trace::Doubt> listed;  // by the place in the file of --accept
   trace::Doubts unchecked;
   for (EntityShard& shard : shards) {
-    // The note of an earlier release has no key, and stays as it is.
+    // In a stored shard the note may have the code of the advice. One without a key stays as it is.
     std::erase_if(shard.doubts, [&](const trace::Doubt& doubt) {
-      if (!doubt.is(DoubtKind::kAcceptedCause) || (doubt.is_note && doubt.key.empty())) return false;
+      const bool is_of_acceptance = doubt.is(DoubtKind::kListedCause) || doubt.is(DoubtKind::kAcceptedCause);
+      if (!is_of_acceptance || (doubt.is_note && doubt.key.empty())) return false;
       (doubt.is_note ? listed[doubt.PlaceText()] : unchecked.emplace_back()) = doubt;
       return true;
     });

@@ -227,9 +227,9 @@ trace::Doubts AcceptDivergences(const Attempt& attempt, Divergences& found) {
       return cause.title != listed && report::CoversTitle(listed, report::TitlesOf(cause));
     };
     // The table of causes shows what an exact title accepts.
-    if (note.is(trace::DoubtKind::kAcceptedCause) && std::ranges::none_of(found.causes, is_narrower)) continue;
+    if (note.is(trace::DoubtKind::kListedCause) && std::ranges::none_of(found.causes, is_narrower)) continue;
     // The rest of the trace, or another specification, may need the title.
-    if (note.is(trace::DoubtKind::kAcceptedCause) || (!found.stop && attempt.cases.size() == 1))
+    if (note.is(trace::DoubtKind::kListedCause) || (!found.stop && attempt.cases.size() == 1))
       notes.push_back(std::move(note));
   }
   return notes;
@@ -249,7 +249,6 @@ void FindDivergences(Attempt& attempt, std::size_t index, Divergences& found) {
     doubts.push_back({trace::DoubtKind::kAcceptedCause,
                       {.file = first.file, .line = first.line},
                       "this line is rejected for a cause that --accept names, so the states after it are guessed"});
-    doubts.back().is_note = false;
   }
   if (pass.side() != nullptr && pass.side()->mapping)
     KeepUnknownLines(pass.side()->mapping->unknown_kinds(), *pass.side(), c);

@@ -273,13 +273,12 @@ trace::Doubt AcceptCauses(const std::string& listed, const trace::Place& place, 
   } else if (covered.own != std::set{listed}) {
     message = "this title of an earlier release is accepted; the table of causes has the present one";
   }
-  return trace::Doubt(trace::DoubtKind::kAcceptedCause, place, std::move(message)).WithKey(listed);
+  return trace::Doubt(trace::DoubtKind::kListedCause, place, std::move(message)).WithKey(listed);
 }
 
 trace::Doubt UncheckedLinesDoubt(trace::Place first, std::uint64_t count) {
   trace::Doubt doubt(trace::DoubtKind::kAcceptedCause, std::move(first),
                      "this line was not checked, because its entity has failed for a cause that --accept names");
-  doubt.is_note = false;
   doubt.count = count;
   return doubt;
 }

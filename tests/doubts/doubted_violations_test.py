@@ -64,7 +64,7 @@ class DoubtedViolations(EvidenceTest):
     def test_a_violation_under_both_readings_stands(self) -> None:
         self.write(LOCK, mapping(), {"a.log": log("0+ann", "3+bob", "2+cy", "4-ann")})
         result = self.check_json(1, "a.log", *CHECK)
-        self.assertEqual([(one["code"], one["class"]) for one in result["doubts"]], [("time-goes-back", "note")])
+        self.assertEqual([(one["code"], one["key"]) for one in result["doubts"]], [("settled-guess", "time-goes-back")])
 
     def test_a_doubt_that_only_hides_violations_removes_none(self) -> None:
         self.write(LOCK, mapping(), {"run/a.log": "op=release who=ann\n", "run/b.log": "op=release who=bob\n"})

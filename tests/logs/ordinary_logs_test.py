@@ -8,6 +8,7 @@ from log_fixture import BAD, GOOD, LogTest, lines
 from logs.time_stamps_test import MILLIS, stamped
 
 CAP = "[audit-cap]"
+ADVICE_CAP = "[advice-cap]"
 SKIPS = '\nOtherLines == "ignored"\n'
 ACCEPTS_CAP = ("--accept-doubt", "audit-cap")
 TRACES = {
@@ -203,7 +204,9 @@ class Caps(LogTest):
             return json_lines([{**one, "seen": {f"u{i}": 1 for i in range(1_000)} | last} for one in records(GOOD)])
 
         self.expect(0, log({"z": {"size": 1}}))
-        self.expect(2, log({"z": {"holder": "cy"}}), CAP, "1000 names")
+        self.expect(2, log({"z": {"holder": "cy"}}), ADVICE_CAP, "1000 names")
+        self.expect(0, log({"z": {"holder": "cy"}}), ADVICE_CAP, strict=False)
+        self.expect(0, log({"z": {"holder": "cy"}}), ADVICE_CAP, options=ACCEPTS_CAP)
         self.write(mapping(LOCK_RULES + 'UnreadFields == {"seen"}'))
         self.expect(0, log({"z": {"holder": "cy"}}))
 
@@ -223,8 +226,8 @@ class Caps(LogTest):
         for extra, cap in (({"a": [[1]]}, ""), ({"a": [[[[[[[1]]]]]]]}, "7 levels"),
                            ({f"u{i}": 1 for i in range(1_000)}, "1000 altered")):
             self.write({"a.log": json_lines([records(GOOD)[0] | extra, *records(GOOD[1:])])})
-            out = self.check(2 if cap else 0, "a.log", "--map", "M.tla", "--sensitivity")
-            self.assertEqual((CAP in out, cap in out), (bool(cap), True), out)
+            out = self.check(0, "a.log", "--map", "M.tla", "--sensitivity")
+            self.assertEqual((ADVICE_CAP in out, cap in out), (bool(cap), True), out)
 
     def test_a_joined_line_is_found_behind_many_keys(self) -> None:
         for count in 1, 40:

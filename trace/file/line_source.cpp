@@ -365,12 +365,11 @@ std::int64_t LineSource::FindWallShift(const TimeStamp& first, const LocatedEven
   const LineTimeScale::Shift shift = options_.line_time_scale->ShiftOf(path_, first);
   if (shift.fit == LineTimeScale::Fit::kCertain) return shift.ns;
   const bool is_doubtful = shift.fit == LineTimeScale::Fit::kDoubtful;
-  Doubt doubt(DoubtKind::kMissingDate, PlaceOf(line),
+  Doubt doubt(is_doubtful ? DoubtKind::kMissingDate : DoubtKind::kPartialStamp, PlaceOf(line),
               is_doubtful ? "the stamps of this log or of another lack a date, a year or a zone, and the times of the "
                             "logs do not settle it, so LineTime may be wrong"
                           : "this log has no step, and the other logs do not settle the date or zone of its stamps, "
                             "so a deadline that only its lines have passed may be missed");
-  doubt.is_note = !is_doubtful;
   doubt.key = is_doubtful ? StampDoubts::kUnreadKey : "";
   doubt.cure = R"(log the date and the zone, or add them to the `time` of LogFields, as in event.ts \o " +01:00")";
   Warn(std::move(doubt));

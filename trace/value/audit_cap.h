@@ -19,11 +19,13 @@ struct AuditCap {
   std::size_t max;
   const char* counted;      // a plural; it is also the key of the doubt
   const char* consequence;  // a sentence in lower case
+  // kAdviceCap if the audit can find only advice, since what it misses then leaves the verdict true.
+  DoubtKind kind = DoubtKind::kAuditCap;
 
   [[nodiscard]] constexpr bool IsReached(std::size_t count) const { return count >= max; }
   [[nodiscard]] Doubt DoubtAt(Place place) const {
     std::string cause = "the limit of " + std::to_string(max) + " " + counted + " was reached, so " + consequence;
-    return Doubt(DoubtKind::kAuditCap, std::move(place), std::move(cause)).WithKey(counted);
+    return Doubt(kind, std::move(place), std::move(cause)).WithKey(counted);
   }
 };
 

@@ -27,6 +27,14 @@ constexpr std::array kDoubtRows = {
 #undef KELPIE_DOUBT
 };
 
+// Advice that is the milder form of a doubt, and so is accepted with it.
+constexpr std::array<std::pair<DoubtKind, DoubtKind>, 4> kAdviceAndItsDoubt = {{
+    {DoubtKind::kAdviceCap, DoubtKind::kAuditCap},
+    {DoubtKind::kOnlyDeadlock, DoubtKind::kNothingChecked},
+    {DoubtKind::kOnlyStuttering, DoubtKind::kNoBehavior},
+    {DoubtKind::kUncheckedCursor, DoubtKind::kUnknownCursor},
+}};
+
 // The edit distance, in which a part of the code costs less than other text of its length.
 std::size_t DistanceToCode(std::string_view text, std::string_view code) {
   return code.find(text) != std::string_view::npos ? 1 : EditDistance(text, code);
@@ -61,6 +69,10 @@ Doubt Doubt::WithCure(std::string its_cure) && {
   cure = std::move(its_cure);
   return std::move(*this);
 }
+
+Doubt Doubt::As(DoubtKind kind) const { return Doubt(kind, place, message, subject).WithKey(key, count); }
+
+Doubt Doubt::AsSettled() const { return As(DoubtKind::kSettledGuess).WithKey(code, count); }
 
 DoubtMerge MergeOf(DoubtKind kind) { return kDoubtRows[static_cast<std::size_t>(kind)].merge; }
 
@@ -121,7 +133,11 @@ std::string CheckDoubtCode(std::string_view code) {
 }
 
 bool IsAccepted(std::span<const std::string> codes, std::string_view code) {
-  return std::ranges::find(codes, code) != codes.end();
+  const auto is_listed = [&](std::string_view one) { return std::ranges::find(codes, one) != codes.end(); };
+  const auto code_of = [](DoubtKind kind) { return kDoubtRows[static_cast<std::size_t>(kind)].code; };
+  return is_listed(code) || std::ranges::any_of(kAdviceAndItsDoubt, [&](const auto& kinds) {
+           return code == code_of(kinds.first) && is_listed(code_of(kinds.second));
+         });
 }
 
 void AcceptDoubts(std::span<const std::string> codes, std::span<Doubt> doubts) {

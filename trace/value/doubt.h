@@ -59,12 +59,14 @@ struct DoubtFields {
   // The cause, in lower case and without a full stop.
   std::string message = code.is_of_kind_ ? std::exchange(place.file, {}) : "";
   std::string subject;                         // a short name of what was not checked; empty: the code and the place
-  bool is_note = code.is_note_;                // it changes no exit code, whatever the class of its kind
+  bool is_note = code.is_note_;                // as its kind says; only a stored result may differ, so assign no other
   std::string cure = std::string(code.cure_);  // what the user can do; that of its kind, unless it has a line to paste
   bool is_accepted = false;                    // the user has accepted doubts of this kind, so it prevents no pass
   // How many lines it stands for. If it has a line, that is the first of them, and the message leaves the number out.
   std::uint64_t count = 1;
   std::string key = {};  // tells it from others of its kind: the rule, the field or the comparison; may be empty
+  // A value that its remedy should declare, such as a zone or the name of a field. It is never stored.
+  std::string proposal = {};
 
   [[nodiscard]] bool is(DoubtKind kind) const;
   [[nodiscard]] DoubtClass doubt_class() const;
@@ -91,6 +93,10 @@ struct Doubt : DoubtFields {
 
   [[nodiscard]] Doubt WithKey(std::string its_key, std::uint64_t its_count = 1) &&;
   [[nodiscard]] Doubt WithCure(std::string its_cure) &&;
+  // The same finding with the code, the class and the cure of another kind.
+  [[nodiscard]] Doubt As(DoubtKind kind) const;
+  // The note settled-guess, for a doubt on which the verdict was shown not to depend. Its key is the present code.
+  [[nodiscard]] Doubt AsSettled() const;
 };
 
 // It only gives the base of the class below a type of its own.

@@ -222,9 +222,8 @@ trace::Doubts InputLister::Doubts(bool has_probes) const {
     const std::string& name = hello_[action].name;
     if (const std::string unprobed = UnprobedGuardsText(action); !unprobed.empty()) {
       trace::Doubt& doubt =
-          doubts.emplace_back(trace::DoubtKind::kUnprobedGuard,
+          doubts.emplace_back(has_probes ? trace::DoubtKind::kUnlistedProbe : trace::DoubtKind::kUnprobedGuard,
                               (name + " was not probed, and sent only where this holds: ").append(unprobed));
-      doubt.is_note = has_probes;
       if (!has_probes) doubt.cure.append("\n\"probes\": [").append(trace::Joined(guarded)).append("]");
     }
     if (actions_[action].has_undecided())

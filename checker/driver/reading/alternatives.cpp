@@ -8,6 +8,7 @@
 #include <vector>
 
 #include "checker/driver/reading/second_check.h"
+#include "checker/os/shell_quote.h"
 #include "trace/file/log/related_logs.h"
 #include "trace/file/log/resent_lines.h"
 #include "trace/value/doubt_kind.h"
@@ -47,7 +48,7 @@ std::optional<Alternative> WithProcessesApart(LogSurvey& survey, const Attempt& 
                      "processes may share a log, and their lines of one instant may have any order; by the time "
                      "stamps and with node |-> event." +
                          order->process_field + " in LogFields");
-  doubt.key = order->process_field;
+  doubt.proposal = order->process_field;
   return WithMoreOrders(InStampOrder(attempt.input->corrected_reading(), *order), std::move(doubt));
 }
 
@@ -151,7 +152,7 @@ Alternative WithWholeSets(const std::vector<LoggedSet>& sets, std::size_t index,
   for (const LoggedSet& set : sets) {
     if (set.padded.empty()) continue;
     reading.constants.push_back(set.name + "=" + set.padded);
-    cure += " --constant '" + reading.constants.back() + "'";
+    cure += " --constant " + os::QuoteForShell(reading.constants.back());
     sizes += (sizes.empty() ? "" : ", and ") + set.name + " " + std::to_string(set.size) + " of the " +
              std::to_string(set.model_size) + " elements that it has in " + FileNameOf(set.model_file);
   }

@@ -16,7 +16,7 @@ constexpr trace::AuditCap kSpellingsCap{observe::OpenChoices::kSpellingsMax,
                                         "values that are spelled like `ann.` or `41.0`",
                                         "further ones were not compared with their plain spelling"};
 
-bool IsOrderingCap(const trace::Doubt& doubt) { return doubt.is(trace::DoubtKind::kAuditCap) && doubt.is_note; }
+bool IsOrderingCap(const trace::Doubt& doubt) { return doubt.is(trace::DoubtKind::kOrderingCap); }
 
 }  // namespace
 
@@ -39,10 +39,8 @@ void DoubtCappedGuesses(LogSurvey& survey, Attempt& attempt) {
 
 void DoubtCappedReading(const refine::CheckResult& other, refine::CheckResult& result) {
   if (!ViolatesByOrder(result) || !ViolatesByOrder(other)) return;
-  for (trace::Doubt doubt : other.doubts) {
-    if (!IsOrderingCap(doubt)) continue;
-    doubt.is_note = false;
-    result.AddDoubt(std::move(doubt));
+  for (const trace::Doubt& doubt : other.doubts) {
+    if (IsOrderingCap(doubt)) result.AddDoubt(doubt.As(trace::DoubtKind::kAuditCap));
   }
 }
 
@@ -51,7 +49,7 @@ void DropCapsThatOnlyOrder(Attempt& attempt) {
     if (std::ranges::none_of(c.result.doubts, IsOrderingCap)) continue;
     trace::Doubts doubts = c.result.doubts;
     if (!ViolatesByOrder(c.result)) std::erase_if(doubts, IsOrderingCap);
-    for (trace::Doubt& doubt : doubts) doubt.is_note = doubt.is_note && !IsOrderingCap(doubt);
+    for (trace::Doubt& doubt : doubts) doubt = IsOrderingCap(doubt) ? doubt.As(trace::DoubtKind::kAuditCap) : doubt;
     c.result.SetDoubts(std::move(doubts));
   }
 }

@@ -148,16 +148,17 @@ class MixedZones {
     return trace::file::ZoneText(ZoneMinutes(shift_ns));
   }
 
-  // Its key is the offset of the zone that `shift_ns` stands for. Requires: `paths` is not empty.
+  // Its proposal is the offset of the zone that `shift_ns` stands for. Requires: `paths` is not empty.
   [[nodiscard]] trace::Doubt DoubtOf(std::span<const std::string> paths, std::int64_t shift_ns,
                                      const std::string& rest) const {
     const std::string others = paths.size() > 1 ? " and of " + trace::JoinedAtMost(paths.subspan(1), 3) : "";
     const std::int64_t minutes = ZoneMinutes(shift_ns);
     const auto two_digits = [](std::int64_t number) { return std::to_string(100 + std::abs(number)).substr(1); };
-    return trace::Doubt(trace::DoubtKind::kMissingZone, {.file = paths.front()},
-                        "the stamps of this log" + others +
-                            " have no zone, unlike those of others, and were taken as " + ZoneText(0) + rest)
-        .WithKey((minutes < 0 ? "-" : "+") + two_digits(minutes / 60) + ":" + two_digits(minutes % 60));
+    trace::Doubt doubt(trace::DoubtKind::kMissingZone, {.file = paths.front()},
+                       "the stamps of this log" + others + " have no zone, unlike those of others, and were taken as " +
+                           ZoneText(0) + rest);
+    doubt.proposal = (minutes < 0 ? "-" : "+") + two_digits(minutes / 60) + ":" + two_digits(minutes % 60);
+    return doubt;
   }
 
  private:
@@ -287,9 +288,7 @@ void DoubtUnknownZone(LogSurvey& survey, Attempt& attempt) {
       zones.FindUnconfirmed(zones.LikelyShift()).empty())
     return;
   const trace::Doubt doubt = zones.DoubtOf(paths, 0, ", although they then neither begin nor end with the other logs");
-  const auto names_zone = [](const trace::Doubt& one) {
-    return one.is(trace::DoubtKind::kMissingZone) && !one.is_note;
-  };
+  const auto names_zone = [](const trace::Doubt& one) { return one.is(trace::DoubtKind::kMissingZone); };
   for (report::CheckCase& c : attempt.cases) {
     const bool may_be_false = Conforms(c.result) || (may_mend && Violates(c.result));
     if (may_be_false && std::ranges::none_of(c.result.doubts, names_zone)) c.result.AddDoubt(doubt);

@@ -37,7 +37,7 @@ constexpr std::array kOtherDeclarableKinds = {
     DoubtKind::kGuessedDate, DoubtKind::kMissingDate,  DoubtKind::kMissingZone};
 
 bool LacksRemedy(const trace::Doubt& doubt, DoubtKind kind) {
-  return doubt.is(kind) && !doubt.is_note && doubt.cure == trace::Doubt(kind, "").cure;
+  return doubt.is(kind) && doubt.cure == trace::Doubt(kind, "").cure;
 }
 
 bool IsDeclarable(const trace::Doubt& doubt) {
@@ -172,7 +172,7 @@ class Proposer {
     const ProposedChange concurrent = {{{"order", R"("causal")"}}, "nothing orders the lines of different nodes"};
     if (*kind == DoubtKind::kSharedLog) {
       ProposedChange apart = Has("clock_error") ? ProposedChange() : ByStamps("");
-      apart.keys.insert(apart.keys.begin(), {"node", "event." + doubt.key});
+      apart.keys.insert(apart.keys.begin(), {"node", "event." + doubt.proposal});
       apart.condition = "the processes may write in another order than they act";
       return {apart, as_written};
     }
@@ -200,7 +200,7 @@ class Proposer {
     if (!input_.reading().lanes.reader.reads_field(std::string(trace::file::kLineTimeField)))
       unordered.keys.insert(unordered.keys.end(), {{"time", ""}, {"time_format", ""}});
     if (!has_stamps) return {unordered};
-    return {ByStamps(*kind == DoubtKind::kStampOrder ? doubt.key : ""), unordered};
+    return {ByStamps(doubt.proposal), unordered};
   }
 
   [[nodiscard]] ProposedChanges ChangesFor(const trace::Doubt& doubt, const ProposedChanges& orders,
@@ -227,7 +227,7 @@ class Proposer {
   }
 
   [[nodiscard]] ProposedChanges TimesFor(const trace::Doubt& doubt) const {
-    if (doubt.is(DoubtKind::kMissingZone)) return WithZone(doubt.key);
+    if (doubt.is(DoubtKind::kMissingZone)) return WithZone(doubt.proposal);
     const SampledLog* const log = FindLog(doubt.place.file);
     if (log == nullptr || Has("time_format")) return {};
     ProposedChanges changes;

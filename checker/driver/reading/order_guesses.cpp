@@ -38,7 +38,7 @@ class StampComparison {
     if (late && (!has_unordered_nodes_ || Violates(result))) {
       // A doubt without a line is about parts, whose true order may follow neither their names nor their stamps.
       const bool depends_on_parts = late->place.line == 0 && !FailAtSameEvent(result, other);
-      TakeDoubt(result, trace::DoubtKind::kStampOrder);
+      TakeDoubt(result, trace::DoubtKind::kSettledGuess);
       late->message += "; in the order of the time stamps";
       if (!depends_on_parts && offer && offer({ReadingWithError(0), *late}, other, result)) return;
       if (depends_on_parts && Violates(result) && Violates(other)) {
@@ -63,7 +63,7 @@ class StampComparison {
     return InStampOrder(reading_, std::move(order));
   }
 
-  // The least one with which the log conforms becomes the key of the doubt.
+  // The least one with which the log conforms becomes the proposal of the doubt.
   void FindClockError(std::size_t index, trace::Doubt& doubt) const {
     std::int64_t divisor = 1'000;
     std::string too_small;
@@ -71,7 +71,7 @@ class StampComparison {
       const refine::Verdict verdict = Counterpart(second_.Under(ReadingWithError(scale_ / divisor)), index).verdict;
       if (verdict == refine::Verdict::kConforms) {
         doubt.message += "; the log conforms with clock_error |-> \"" + seconds + "\" in LogFields";
-        doubt.key = seconds;
+        doubt.proposal = seconds;
         return;
       }
       if (verdict != refine::Verdict::kViolates) break;
@@ -145,7 +145,7 @@ void SettleLinesBehindClock(LogSurvey& survey, const SecondCheck& second, Attemp
       !StampsConfirmVerdict(survey, second, attempt))
     return;
   trace::Doubts doubts = result.doubts;
-  for (trace::Doubt& doubt : doubts) doubt.is_note = doubt.is_note || doubt.is(trace::DoubtKind::kBehindClock);
+  for (trace::Doubt& doubt : doubts) doubt = doubt.is(trace::DoubtKind::kBehindClock) ? doubt.AsSettled() : doubt;
   result.SetDoubts(std::move(doubts));
 }
 

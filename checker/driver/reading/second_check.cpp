@@ -68,9 +68,8 @@ void CompareVerdicts(refine::CheckResult& result, const refine::CheckResult& oth
   }
   if (doubt.place.file.empty() && other.failed_at && !place.empty() && Violates(other))
     doubt.place = {.file = other.failed_at->file, .line = other.failed_at->line};
-  // The guess decides only which line is rejected.
-  doubt.is_note = is_same && Violates(result);
-  result.AddDoubt(std::move(doubt));
+  // If both violate, the guess decides only which line is rejected.
+  result.AddDoubt(is_same && Violates(result) ? doubt.AsSettled() : std::move(doubt));
 }
 
 bool IsDecided(const refine::CheckResult& result) { return Conforms(result) || Violates(result); }

@@ -296,8 +296,7 @@ class Settlement {
                           refine::CheckResult& result) {
     KELPIE_ASSERT(other.failed_at.has_value(), "the other reading rejects a line");
     if (!survey_.may_check_again()) return CompareVerdicts(result, other, alternative.doubt);
-    trace::Doubt note = alternative.doubt;
-    note.is_note = true;
+    trace::Doubt note = alternative.doubt.AsSettled();
     note.message += " the log violates at " + FailedPlaceOf(other) +
                     "; in the order that was tried first, it violates at " + FailedPlaceOf(result);
     result.AddDoubt(note);

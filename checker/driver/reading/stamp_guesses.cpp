@@ -17,7 +17,9 @@ namespace kelpie::driver {
 namespace {
 
 bool HasGuessedDate(const std::vector<report::CheckCase>& cases) {
-  return std::ranges::any_of(cases, [](const auto& c) { return HasDoubt(c.result, trace::DoubtKind::kGuessedDate); });
+  return std::ranges::any_of(cases, [](const auto& c) {
+    return HasDoubt(c.result, trace::DoubtKind::kGuessedDate) || HasDoubt(c.result, trace::DoubtKind::kGuessedZone);
+  });
 }
 
 // A guessed order of the stamps holds the first one of each log, so it is found again.
@@ -58,6 +60,7 @@ void CompareStampMeanings(const LogSurvey& survey, const SecondCheck& second, At
     refine::CheckResult& result = attempt.cases[i].result;
     if (!IsDecided(result)) continue;
     std::optional<trace::Doubt> guessed = TakeDoubt(result, trace::DoubtKind::kGuessedDate);
+    if (!guessed) guessed = TakeDoubt(result, trace::DoubtKind::kGuessedZone);
     if (Violates(result) && !MayViolateByStamps(attempt.input->reading().lanes.reader)) {
       TakeDoubt(result, trace::DoubtKind::kMissingDate);
       continue;
@@ -65,7 +68,7 @@ void CompareStampMeanings(const LogSurvey& survey, const SecondCheck& second, At
     const auto differs = [&](const auto& cases) { return Counterpart(cases, i).verdict != result.verdict; };
     if (const auto other = std::ranges::find_if(others, differs); guessed && other != others.end()) {
       guessed->message += "; in another meaning of the stamps";
-      CompareVerdicts(result, Counterpart(*other, i), std::move(*guessed));
+      CompareVerdicts(result, Counterpart(*other, i), guessed->As(trace::DoubtKind::kGuessedDate));
     } else if (guessed && is_open) {
       result.AddDoubt(std::move(*guessed));
     }

@@ -45,7 +45,9 @@ std::unique_ptr<WitnessTrace> WitnessTrace::Read(EventStream& events) {
   trace->header_ = merged.header();
   trace->warnings_ = merged.Warnings();
   // The check has settled this guess by the stamps or by a declared order. A witness has only one order to show.
-  for (trace::Doubt& doubt : trace->warnings_) doubt.is_note = doubt.is_note || doubt.is(trace::DoubtKind::kGuessedNodes);
+  for (trace::Doubt& doubt : trace->warnings_) {
+    if (doubt.is(trace::DoubtKind::kGuessedNodes)) doubt = doubt.AsSettled();
+  }
   trace->is_total_ = merged.is_total() || merged.is_as_written();
   if (!merged.is_as_written()) trace->clock_error_ns_ = merged.header().clock_error_ns;
   trace->LinkGroups(groups);

@@ -64,8 +64,10 @@ void LineAlterer::AlterText(const trace::Value& value, const std::string& name, 
 }
 
 void LineAlterer::Alter(const trace::Value& value, const std::string& name, std::size_t depth, const Use& use) {
-  static constexpr trace::AuditCap kDepthCap{7, "levels in a field", "--sensitivity did not alter deeper values"};
-  static constexpr trace::AuditCap kFieldsCap{kFieldsMax, "altered fields", "--sensitivity did not alter further ones"};
+  static constexpr trace::AuditCap kDepthCap{7, "levels in a field", "--sensitivity did not alter deeper values",
+                                             trace::DoubtKind::kAdviceCap};
+  static constexpr trace::AuditCap kFieldsCap{kFieldsMax, "altered fields", "--sensitivity did not alter further ones",
+                                              trace::DoubtKind::kAdviceCap};
   constexpr std::size_t kNamesMax = 16;
   constexpr std::uint64_t kSpread = 16;
   if (skipped_.contains(name)) return;

@@ -24,7 +24,8 @@ namespace {
 constexpr std::size_t kWarningsOfCodeMax = 10;
 // UnreadFields lists the further fields of a record as one, whose namesake is `*`.
 constexpr trace::AuditCap kUnreadCap{UnreadFields::kFieldsMax, "names of fields",
-                                     "a further one that is named like a variable or a parameter was not reported"};
+                                     "a further one that is named like a variable or a parameter was not reported",
+                                     trace::DoubtKind::kAdviceCap};
 constexpr trace::AuditCap kShapesCap{SimilarLines::kEntriesMax, "sets of fields",
                                      "ignored lines with further ones were not compared with checked lines"};
 

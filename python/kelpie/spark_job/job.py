@@ -58,10 +58,10 @@ def is_url(name: str) -> bool:
     return re.match(r"[a-z][a-z0-9+.-]*://|file:/", name) is not None
 
 
-def make_doubt(code: str, file: str, message: str, count: int, is_note: bool = False) -> Any:
+def make_doubt(code: str, file: str, message: str, count: int, key: str = "") -> Any:
     """As the result of a shard has it. `kelpie report` weighs it."""
     return {"code": code, "file": file, "line": 0, "offset": 0, "message": message, "subject": "",
-            "note": is_note or code == "ordered-by-time", "count": count, "key": ""}
+            "note": code in ("ordered-by-time", "settled-guess"), "count": count, "key": key}
 
 
 def pack(value: Any) -> bytes:

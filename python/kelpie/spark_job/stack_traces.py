@@ -83,4 +83,5 @@ def stack_trace_doubts(job: Job, blanked: collections.Counter[str]) -> list[Any]
     count = sum(blanked.values())
     message = (f"the job has left out {count} lines of stack traces, the first in this file; no rule takes them, and "
                "they are not counted as ignored")
-    return [make_doubt("continued-line", file, message, count, is_note=not reads_text) for file in list(+blanked)[:1]]
+    code, key = ("continued-line", "") if reads_text else ("settled-guess", "continued-line")
+    return [make_doubt(code, file, message, count, key) for file in list(+blanked)[:1]]

@@ -235,9 +235,9 @@ void StampDoubts::NoteRest(const std::string& field, std::string_view rest, cons
   const std::string cause = "the end of a stamp was not read: " + quoted(rest) + " in this line" +
                             (is_same ? "" : ", but " + quoted(first) + " in an earlier one") +
                             "; for `time_format`, let `time` replace an unknown zone by its offset";
-  rest_ = Doubt(DoubtKind::kMissingDate, {.file = file, .line = line.line, .offset = line.offset}, cause)
+  rest_ = Doubt(is_same ? DoubtKind::kPartialStamp : DoubtKind::kMissingDate,
+                {.file = file, .line = line.line, .offset = line.offset}, cause)
               .WithKey(is_same ? "" : kUnreadKey);
-  rest_->is_note = is_same;
 }
 
 void StampDoubts::NoteIncomplete(const TimeStamp& stamp, bool is_line_time, const LocatedEvent& line,
@@ -291,7 +291,8 @@ ReadWarnings StampDoubts::found() const {
     if (one) all.push_back(*one);
   }
   // Another meaning would move all times of the check alike.
-  if (guessed_ && one_zone_count_ == stamp_count_ && !options_.log.is_node) all.front().is_note = true;
+  if (guessed_ && one_zone_count_ == stamp_count_ && !options_.log.is_node)
+    all.front() = guessed_->As(DoubtKind::kGuessedZone);
   return all;
 }
 

@@ -22,9 +22,11 @@ namespace {
 
 constexpr std::size_t kSurveyedStampsMax = 64;
 constexpr std::size_t kSurveyedStepsMax = 1'024;
-constexpr AuditCap kProcessesCap{64, "processes in one log", "the lines of further ones kept the order of the file"};
+constexpr AuditCap kProcessesCap{64, "processes in one log", "the lines of further ones kept the order of the file",
+                                 DoubtKind::kOrderingCap};
 constexpr AuditCap kLanesCap{64, "overlapping runs of late lines",
-                             "some lines within the clock error kept the order of their stamps"};
+                             "some lines within the clock error kept the order of their stamps",
+                             DoubtKind::kOrderingCap};
 
 // A clock that is set back at the end of summer time has lost an hour.
 std::int64_t TimeAfter(std::int64_t time_ns, std::int64_t from, const TimeStamp& to) {
@@ -429,7 +431,6 @@ Doubts LineStamps::Warnings() const {
   };
   if (is_full(lanes_) || has_full(process_lanes_) || has_full(node_lanes_))
     caps.push_back(kLanesCap.DoubtAt({.file = path_}));
-  for (Doubt& cap : caps) cap.is_note = true;
   caps.insert(caps.end(), contradictions_.begin(), contradictions_.end());
   return caps;
 }
