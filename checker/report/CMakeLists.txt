@@ -1,4 +1,9 @@
 find_library(KELPIE_ZLIB_LIBRARY z REQUIRED)
+# Not by their CMake packages: a project that embeds the checker may have targets of those names, for other versions.
+find_path(KELPIE_FMT_INCLUDE_DIR fmt/format.h REQUIRED)
+find_library(KELPIE_FMT_LIBRARY fmt REQUIRED)
+find_path(KELPIE_PUGIXML_INCLUDE_DIR pugixml.hpp REQUIRED)
+find_library(KELPIE_PUGIXML_LIBRARY pugixml REQUIRED)
 kelpie_room(checker/report
   SOURCES json/json.cpp json/json_files.cpp json/coverage_json.cpp text/induction_text.cpp
           text/text.cpp text/explore_text.cpp coverage.cpp merged_coverage.cpp text/reason_text.cpp value_phrases.cpp
@@ -9,7 +14,8 @@ kelpie_room(checker/report
           html/html_entities_chart.cpp divergences.cpp text/stuck_text.cpp text/unknown_lines.cpp html/stuck_html.cpp
           check_report.cpp json/check_report_json.cpp doubted_violation.cpp
   DEPENDS checker/refine trace/file
-  LINKS ${KELPIE_ZLIB_LIBRARY})
+  LINKS ${KELPIE_ZLIB_LIBRARY} ${KELPIE_FMT_LIBRARY} ${KELPIE_PUGIXML_LIBRARY})
+target_include_directories(kelpie_checker_report SYSTEM PRIVATE ${KELPIE_FMT_INCLUDE_DIR} ${KELPIE_PUGIXML_INCLUDE_DIR})
 
 # A module comes after those that it imports.
 set(page_scripts dom.js unpack.js data.js ids.js state.js actions.js rows.js operations.js times.js lanes.js run.js

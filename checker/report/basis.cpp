@@ -1,8 +1,9 @@
 #include "checker/report/basis.h"
 
+#include <fmt/format.h>
+
 #include <algorithm>
 #include <array>
-#include <sstream>
 
 #include "checker/report/entity_report.h"
 #include "checker/report/phrases.h"
@@ -23,13 +24,12 @@ std::string OrderText(const Basis& basis) {
   constexpr double kNsPerMs = 1e6;
   if (basis.order == Basis::Order::kUnordered) return "any, because nothing orders the events of different nodes";
   if (basis.order != Basis::Order::kStamps) return "";
-  std::ostringstream text;
-  text << "the time stamps of ";
-  if (basis.stamped_file_count < basis.file_count) text << basis.stamped_file_count << " of ";
-  text << Counted(basis.file_count, "file");
+  std::string text = "the time stamps of ";
+  if (basis.stamped_file_count < basis.file_count) text += fmt::format("{} of ", basis.stamped_file_count);
+  text += Counted(basis.file_count, "file");
   if (basis.clock_error_ns > 0)
-    text << "; clock error " << static_cast<double>(basis.clock_error_ns.value_or(0)) / kNsPerMs << " ms";
-  return text.str();
+    text += fmt::format("; clock error {:g} ms", static_cast<double>(basis.clock_error_ns.value_or(0)) / kNsPerMs);
+  return text;
 }
 
 std::string EntityScopeText(const Basis* basis) {

@@ -1,8 +1,14 @@
 #include "checker/report/xml.h"
 
-#include <cstdint>
-#include <cstdio>
+#include <fmt/format.h>
 
+#include <algorithm>
+#include <cstdint>
+#include <new>
+#include <pugixml.hpp>
+#include <utility>
+
+#include "checker/base/assert.h"
 #include "trace/value/inert_text.h"
 #include "trace/value/printable.h"
 
@@ -16,87 +22,89 @@ bool IsXmlCharacter(std::uint32_t code) {
   return code != 0xfffe && code != 0xffff && !trace::IsLayoutControl(code);
 }
 
-}  // namespace
-
-void AppendEscaped(std::string_view text, bool is_attribute, std::string& out) {
-  char buffer[16];
+// pugixml would copy a byte that is no UTF-8, and write &#27; for a control character. Parsers reject both.
+std::string InXmlCharacters(std::string_view text) {
+  std::string out;
   while (!text.empty()) {
     const trace::CodePoint one = trace::FirstCodePoint(text);
-    const std::size_t length = one.size_bytes == 0 ? 1 : one.size_bytes;
-    if (one.size_bytes == 0 || !IsXmlCharacter(one.value)) {
-      const bool is_byte = one.size_bytes <= 1;
-      const unsigned shown = is_byte ? static_cast<unsigned char>(text[0]) : one.value;
-      std::snprintf(buffer, sizeof buffer, is_byte ? "\\x%02x" : "\\u%04X", shown);
-      out += buffer;
-    } else if (one.value == '&') {
-      out += "&amp;";
-    } else if (one.value == '<') {
-      out += "&lt;";
-    } else if (one.value == '>') {
-      out += "&gt;";
-    } else if (one.value == '"' && is_attribute) {
-      out += "&quot;";
-    } else if (one.value == '\r' || (is_attribute && (one.value == '\n' || one.value == '\t'))) {
-      // A parser would make them spaces in attributes, and line feeds of carriage returns.
-      out += "&#" + std::to_string(one.value) + ";";
+    if (one.size_bytes > 0 && IsXmlCharacter(one.value)) {
+      out += text.substr(0, one.size_bytes);
+    } else if (one.size_bytes > 1) {
+      out += fmt::format("\\u{:04X}", one.value);
     } else {
-      out += text.substr(0, length);
+      out += fmt::format("\\x{:02x}", static_cast<unsigned char>(text.front()));
     }
-    text.remove_prefix(length);
+    text.remove_prefix(std::max<std::size_t>(one.size_bytes, 1));
   }
+  return out;
 }
 
-void AppendAttribute(std::string_view name, std::string_view value, std::string& out) {
-  out.append(" ").append(name).append("=\"");
-  AppendEscaped(value, true, out);
-  out += '"';
+// pugixml reports a lack of memory only by its results, and a report must not silently lose a part.
+void RequireAllocated(bool is_allocated) {
+  if (!is_allocated) throw std::bad_alloc();
 }
 
-XmlWriter::XmlWriter() : text_("<?xml version=\"1.0\" encoding=\"UTF-8\"?>\n") {}
+struct XmlOutput : pugi::xml_writer {
+  void write(const void* data, std::size_t size) override {
+    for (const char c : std::string_view(static_cast<const char*>(data), size)) {
+      // pugixml leaves a carriage return between tags as it is, which a parser would read as a line feed.
+      if (c == '\r') {
+        text += "&#13;";
+      } else {
+        text += c;
+      }
+    }
+  }
+
+  std::string text;
+};
+
+std::string Markup(const pugi::xml_document& document, unsigned format) {
+  XmlOutput output;
+  document.print(output, "  ", format, pugi::encoding_utf8);
+  return std::move(output.text);
+}
+
+}  // namespace
+
+struct XmlWriter::Tree {
+  pugi::xml_document document;
+  pugi::xml_node open = document.root();
+};
+
+XmlWriter::XmlWriter() : tree_(std::make_unique<Tree>()) {}
+XmlWriter::XmlWriter(XmlWriter&& other) noexcept = default;
+XmlWriter::~XmlWriter() = default;
 
 XmlWriter& XmlWriter::Open(std::string_view element) {
-  EndTag();
-  if (text_.back() != '\n') text_ += '\n';
-  text_.append(open_.size() * 2, ' ');
-  text_ += '<';
-  text_ += element;
-  open_.emplace_back(element);
-  is_in_tag_ = true;
-  has_text_ = false;
+  tree_->open = tree_->open.append_child();
+  RequireAllocated(tree_->open.set_name(std::string(element).c_str()));
   return *this;
 }
 
 XmlWriter& XmlWriter::Attribute(std::string_view name, std::string_view value) {
-  AppendAttribute(name, value, text_);
-  return *this;
-}
-
-XmlWriter& XmlWriter::Text(std::string_view text) {
-  EndTag();
-  AppendEscaped(text, false, text_);
-  has_text_ = true;
+  KELPIE_ASSERT(tree_->open.type() == pugi::node_element, "an element is open");
+  RequireAllocated(tree_->open.append_attribute(std::string(name).c_str()).set_value(InXmlCharacters(value).c_str()));
   return *this;
 }
 
 XmlWriter& XmlWriter::Close() {
-  if (is_in_tag_) {
-    text_ += "/>\n";
-    is_in_tag_ = false;
-  } else {
-    if (!has_text_) {
-      if (text_.back() != '\n') text_ += '\n';
-      text_.append((open_.size() - 1) * 2, ' ');
-    }
-    text_ += "</" + open_.back() + ">\n";
-  }
-  has_text_ = false;
-  open_.pop_back();
+  KELPIE_ASSERT(tree_->open.type() == pugi::node_element, "an element is open");
+  tree_->open = tree_->open.parent();
   return *this;
 }
 
-void XmlWriter::EndTag() {
-  if (is_in_tag_) text_ += '>';
-  is_in_tag_ = false;
+XmlWriter& XmlWriter::Text(std::string_view text) {
+  RequireAllocated(tree_->open.append_child(pugi::node_pcdata).set_value(InXmlCharacters(text).c_str()));
+  return *this;
+}
+
+std::string XmlWriter::text() const {
+  return "<?xml version=\"1.0\" encoding=\"UTF-8\"?>\n" + Markup(tree_->document, pugi::format_indent);
+}
+
+std::string XmlWriter::fragment() const {
+  return Markup(tree_->document, pugi::format_raw | pugi::format_no_empty_element_tags);
 }
 
 }  // namespace kelpie::report

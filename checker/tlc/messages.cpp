@@ -1,5 +1,6 @@
 #include "checker/tlc/messages.h"
 
+#include <fmt/format.h>
 #include <unistd.h>
 
 #include <ctime>
@@ -16,8 +17,6 @@ std::string LocalTime(const char* format) {
   localtime_r(&now, &parts);
   return (std::ostringstream() << std::put_time(&parts, format)).str();
 }
-
-std::string TwoDigits(std::uint64_t number) { return (number < 10 ? "0" : "") + std::to_string(number); }
 
 }  // namespace
 
@@ -52,18 +51,14 @@ std::string Now() { return LocalTime("%Y-%m-%d %H:%M:%S"); }
 
 std::string RunName() { return LocalTime("%Y-%m-%d-%H-%M-%S") + "." + std::to_string(getpid()); }
 
-std::string Grouped(std::uint64_t number) {
-  std::string text = std::to_string(number);
-  for (std::size_t end = text.size(); end > 3; end -= 3) text.insert(end - 3, ",");
-  return text;
-}
+std::string Grouped(std::uint64_t number) { return fmt::format("{}", fmt::group_digits(number)); }
 
 std::string DurationText(double seconds, bool is_tool) {
   if (is_tool) return std::to_string(static_cast<std::uint64_t>(seconds * 1000)) + "ms";
   const auto whole = static_cast<std::uint64_t>(seconds);
-  if (whole < 60) return TwoDigits(whole) + "s";
-  if (whole < 3600) return TwoDigits(whole / 60) + "min " + TwoDigits(whole % 60) + "s";
-  return TwoDigits(whole / 3600) + "h " + TwoDigits(whole / 60 % 60) + "min";
+  if (whole < 60) return fmt::format("{:02}s", whole);
+  if (whole < 3600) return fmt::format("{:02}min {:02}s", whole / 60, whole % 60);
+  return fmt::format("{:02}h {:02}min", whole / 3600, whole / 60 % 60);
 }
 
 }  // namespace kelpie::tlc

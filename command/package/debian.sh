@@ -19,9 +19,10 @@ architecture=$(dpkg --print-architecture)
 parts='kelpie-checker, kelpie-node, kelpie-dev'
 # What a program needs to link kelpie::record or kelpie::checker, and what it needs besides for kelpie::node.
 link_packages='libprotobuf-dev, libisal-dev, libzstd-dev, libantlr4-runtime-dev, libgmp-dev, libre2-dev, libexpected-dev, zlib1g-dev'
+link_packages+=', libfmt-dev, libpugixml-dev'
 node_link_packages='libgrpc++-dev, librocksdb-dev, libmicrohttpd-dev'
 
-packed_libraries='^lib(absl_.*|address_sorting|gpr|grpc.*|protobuf.*|re2|rocksdb|upb.*)[.]so'
+packed_libraries='^lib(absl_.*|address_sorting|fmt|gpr|grpc.*|protobuf.*|pugixml|re2|rocksdb|upb.*)[.]so'
 
 # stage PACKAGE OPTION...
 stage() { DESTDIR='' cmake --install "$build" --prefix "$work/$1/usr" --strip "${@:2}" >/dev/null; }

@@ -81,7 +81,7 @@ test_files() {
   while IFS=: read -r file link; do
     [ -e "$(dirname "$file")/$link" ] || fail "$file links to $link, which the archive lacks"
   done < <(grep -roP --include '*.md' '\]\(\K[\w./-]*[./][\w./-]*(?=[#)])' "$prefix/share/kelpie")
-  for file in libz3-4 libgmp10 libstdc++6 common-licenses/LGPL-3; do
+  for file in libz3-4 libgmp10 libfmt9 libpugixml1v5 libstdc++6 common-licenses/LGPL-3; do
     [ -s "$prefix/share/kelpie/notices/$file.txt" ] || fail "the notice $file is missing"
   done
 

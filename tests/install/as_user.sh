@@ -193,7 +193,7 @@ test_dependencies() {
     mapfile -t files < <(readelf -d "unpacked/$package"/usr/libexec/kelpie/{kelpie-*,lib*} 2>/dev/null |
       sed -n 's/.*(NEEDED).*\[\(.*\)\]/\1/p' | sort -u | comm -23 - <(find unpacked/kelpie -name 'lib*.so*' -printf '%f\n' | sort))
     declares $package Depends "${files[@]}"
-    if dpkg-deb --field debian/"$package"_*.deb Depends | grep -E 'absl|grpc|re2|rocksdb'; then
+    if dpkg-deb --field debian/"$package"_*.deb Depends | grep -E 'absl|fmt|grpc|pugixml|re2|rocksdb'; then
       fail "$package depends on a package that the next release of Debian lacks"
     fi
   done

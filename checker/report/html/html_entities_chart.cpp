@@ -1,5 +1,7 @@
 #include "checker/report/html/html_entities_chart.h"
 
+#include <fmt/format.h>
+
 #include <algorithm>
 #include <array>
 #include <string>
@@ -77,10 +79,6 @@ class FailureAxis {
  private:
   static constexpr std::int64_t kDayMs = 86'400'000;
 
-  static std::string Digits(std::int64_t number, std::size_t count) {
-    return PadLeft(std::to_string(number), count, '0');
-  }
-
   // "2026-03-01"
   static std::string DateText(std::int64_t time_ms) {
     constexpr std::int64_t kCycleDays = 146'097;  // of 400 years, after which the calendar repeats
@@ -92,7 +90,7 @@ class FailureAxis {
       std::int64_t month = 0;
       for (const int length : {31, is_leap ? 29 : 28, 31, 30, 31, 30, 31, 31, 30, 31, 30, 31}) {
         ++month;
-        if (day < length) return std::to_string(year) + "-" + Digits(month, 2) + "-" + Digits(day + 1, 2);
+        if (day < length) return fmt::format("{}-{:02}-{:02}", year, month, day + 1);
         day -= length;
       }
     }
@@ -100,9 +98,9 @@ class FailureAxis {
 
   static std::string ClockText(std::int64_t time_ms, std::int64_t precision_ms) {
     const std::int64_t ms = time_ms - BeginOfBin(time_ms, kDayMs);
-    std::string text = Digits(ms / 3'600'000, 2) + ":" + Digits(ms / 60'000 % 60, 2);
-    if (precision_ms < 60'000) text += ":" + Digits(ms / 1'000 % 60, 2);
-    if (precision_ms < 1'000) text += "." + Digits(ms % 1'000, 3);
+    std::string text = fmt::format("{:02}:{:02}", ms / 3'600'000, ms / 60'000 % 60);
+    if (precision_ms < 60'000) text += fmt::format(":{:02}", ms / 1'000 % 60);
+    if (precision_ms < 1'000) text += fmt::format(".{:03}", ms % 1'000);
     return text;
   }
 

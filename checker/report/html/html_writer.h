@@ -10,7 +10,6 @@
 #include <string>
 #include <string_view>
 #include <utility>
-#include <vector>
 
 #include "checker/report/xml.h"
 
@@ -21,24 +20,20 @@ class HtmlWriter {
   using Attributes = std::initializer_list<std::pair<std::string_view, std::string>>;
 
   HtmlWriter& Open(std::string_view element, std::string_view classes = {}, Attributes attributes = {}) {
-    text_ += '<';
-    text_ += element;
-    if (!classes.empty()) AppendAttribute("class", classes, text_);
-    for (const auto& [name, value] : attributes) AppendAttribute(name, value, text_);
-    text_ += '>';
-    open_.emplace_back(element);
+    xml_.Open(element);
+    if (!classes.empty()) xml_.Attribute("class", classes);
+    for (const auto& [name, value] : attributes) xml_.Attribute(name, value);
     return *this;
   }
   HtmlWriter& OpenDetails(std::string_view classes, bool is_unfolded) {
     return is_unfolded ? Open("details", classes, {{"open", ""}}) : Open("details", classes);
   }
   HtmlWriter& Text(std::string_view text) {
-    AppendEscaped(text, false, text_);
+    xml_.Text(text);
     return *this;
   }
   HtmlWriter& Close() {
-    text_ += "</" + open_.back() + '>';
-    open_.pop_back();
+    xml_.Close();
     return *this;
   }
   // An element with nothing but text in it.
@@ -46,11 +41,10 @@ class HtmlWriter {
                   Attributes attributes = {}) {
     return Open(element, classes, attributes).Text(text).Close();
   }
-  [[nodiscard]] const std::string& text() const { return text_; }
+  [[nodiscard]] std::string text() const { return xml_.fragment(); }
 
  private:
-  std::string text_;
-  std::vector<std::string> open_;
+  XmlWriter xml_;
 };
 
 }  // namespace kelpie::report

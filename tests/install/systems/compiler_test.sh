@@ -10,7 +10,7 @@ type -P micromamba >/dev/null || { echo "skipped: micromamba is not on the PATH"
 
 [ -d "$prefix/conda-meta" ] || micromamba create -q -y -p "$prefix" --override-channels -c conda-forge \
   gxx_linux-64 clangxx sysroot_linux-64=2.34 cmake ninja antlr antlr-cpp-runtime libprotobuf libz3 re2 isa-l tomlplusplus \
-  cli11 cpp-expected howardhinnant_date nlohmann_json gmp zstd zlib
+  cli11 cpp-expected howardhinnant_date nlohmann_json gmp zstd zlib fmt pugixml
 PATH=$prefix/bin:$PATH
 "x86_64-conda-linux-gnu-$compiler" --version
 # conda-forge has no protozero, and CMake must not find this machine's. Without optimisation the build takes half as long.

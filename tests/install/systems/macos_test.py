@@ -18,7 +18,7 @@ from pathlib import Path
 
 # Only these are taken from this machine, so that no header of Linux is found.
 LIBRARY_HEADERS = (
-    "CLI absl date gmp.h google isa-l nlohmann protozero re2 tl toml++ z3*.h zconf.h zlib.h zstd*.h"
+    "CLI absl date fmt gmp.h google isa-l nlohmann protozero pugi*.hpp re2 tl toml++ z3*.h zconf.h zlib.h zstd*.h"
 ).split()
 
 
