@@ -94,6 +94,42 @@ class Refusal(PastingTest):
             self.check(0, "a", "rare", *CHECK)
             self.check(3, "new", *CHECK)
 
+    def test_a_level_that_writes_what_rules_read_gets_no_pattern(self):
+        def log(*debugging):
+            return "".join(f"10:00:00 {text}\n" for text in (
+                "INFO lock acquired by ann", *(f"DEBUG {one}" for one in debugging), "INFO lock released by ann"))
+        for seen, code in (("cache has 3 entries", 0), ("sent a greeting to ann", 3)):
+            self.use(BY_WORDS, "Lock, Kelpie")
+            self.write({"first": log("pool resized", seen), "later": log("owner changed")})
+            self.paste(self.check(3, "first", *CHECK))
+            self.check(0, "first", *CHECK)
+            self.check(code, "later", *CHECK)
+
+    def test_indented_lines_get_one_pattern(self):
+        self.use(BY_WORDS, "Lock, Kelpie")
+        steps = "10:00:00 INFO lock acquired by ann\n{}10:00:01 INFO lock released by ann\n"
+        self.write({"first": steps.format("\tat pool.open(Pool.java)\n\tat server.main(Server.java)\n"),
+                    "later": steps.format("    at disk.read(Disk.java)\n")})
+        self.paste(self.check(3, "first", *CHECK))
+        self.check(0, "first", "later", *CHECK)
+
+    def test_a_new_kind_with_a_value_that_rules_read_is_not_covered(self):
+        def log(*others):
+            return "".join(f"10:00:00 [{process}] INFO {text}\n" for process, text in (
+                (7001, "listening"), (7002, "lock acquired"), *others, (7002, "lock released")))
+        self.use(RULES.format('Matches(event.text, "lock acquired")', 'Matches(event.text, "lock released")',
+                              who='IF Captures(event.text, "([0-9]+)]")[1] = "7002" THEN "ann" ELSE "bob"'),
+                 "Lock, Kelpie")
+        self.write({"first": log()})
+        first_refusal = self.check(3, "first", *CHECK)
+        for line, code in (((7001, "evicted 7002"), 3), ((7002, "gave way"), 3), ((7001, "peer 10.0.0.1:7002 gone"), 3),
+                           ((7001, "flushed 17002 bytes"), 0)):
+            with self.subTest(line=line):
+                self.write({"later": log(line)})
+                self.paste(first_refusal)
+                self.paste(self.check(3, "later", *CHECK))
+                self.check(code, "later", *CHECK)
+
     def test_names_without_digits_are_one_kind(self):
         self.use(BY_OP)
         self.write({"log": GOOD + "".join(f"user {name} has signed in\n" for name in "al bo cy di ed flo".split())})
