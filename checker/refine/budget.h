@@ -24,7 +24,6 @@ struct OrderBudget {
   // While it holds fewer bytes than this, the search over orders may look at kCutsFactor times cuts_max.
   std::uint64_t memory_max = 0;
   // These two are for a check that is repeated, whose violation need not be proved.
-  std::uint64_t canonical_events_min = 0;  // no other order is tried if the canonical one rejects an event up to this
   bool is_first_search_enough = false;     // the first search for an order gives the result
 };
 

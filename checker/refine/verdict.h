@@ -274,7 +274,6 @@ struct OrderReport {
   std::uint64_t waiting_event = 0;  // not 0: the first stuck event, which only waits for the one that is reported
   // Of a rejection: the part of CheckResult::event_count that this order has, with the rejected event. 0: unknown.
   std::uint64_t reached_count = 0;
-  std::uint64_t first_rejected = 0;  // the event that the canonical order rejects
   bool is_of_first_search = false;   // the result is that of the first search for an order
 };
 

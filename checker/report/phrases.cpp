@@ -181,6 +181,7 @@ std::string WritingHint(const observe::Mismatch& mismatch, const program::Progra
 
 std::string RepairText(const refine::Repair& repair) {
   const std::string text = trace::PrintableLine(repair.text);
+  if (repair.kind == refine::RepairKind::kConstant) return text + "; tried on this event only";
   if (repair.is_partly_tried && repair.behind == 0) return text + "; tried on no later event";
   if (repair.is_partly_tried) return text + "; tried only on the next " + Counted(repair.behind, "event");
   if (repair.refused_then == 0) return text;

@@ -131,8 +131,7 @@ Next == \E n \in Nat : Use(n)
         self.assertNotIn("Most were 1001", report)
         self.assertIn("not all values of the model's constants were tried: the limit max-explain (120000)", report)
 
-    def test_a_constant_that_helps_the_canonical_order_gets_the_search_over_orders(self):
-        # With Most = 3001 the canonical order gets as far as Need, which has to wait for Give.
+    def test_a_constant_is_tried_after_a_search_over_orders(self):
         spec = r"""
             CONSTANTS A, Most
             VARIABLES n, given
@@ -148,28 +147,35 @@ Next == \E n \in Nat : Use(n)
                                        "t.jsonl": json_lines(events)})
         report = self.check(1, "t.jsonl", "--spec", "S.tla")
         self.assertRegex(report, r"the search among them visited \d{4,} states")
-        self.assertIn("Most were 3001 instead of 3000 (--constant Most=3001)\n", report)
+        self.assertIn("Most were 3001 instead of 3000 (--constant Most=3001); tried on this event only\n", report)
 
-    def test_a_long_trace_is_checked_again_only_for_a_constant_that_may_help(self):
-        # The work lasts for few whole checks, and the useless constants come first.
+    def constant_repairs(self, spec, constants, events, *options):
+        self.write(module("S", spec), {"S.cfg": "INIT Init NEXT Next CONSTANTS " + constants,
+                                       "t.jsonl": json_lines(events)})
+        repairs = self.check_json(1, "t.jsonl", "--spec", "S.tla", *options)["explanations"][0]["repairs"]
+        return [(one["text"].split("--constant ")[1], one["tried_only_on_next"], one["refused_then"])
+                for one in repairs if one["kind"] == "constant"]
+
+    def test_the_work_for_a_constant_does_not_grow_with_the_trace(self):
+        # The work would last for few whole checks, and the useless constants come first.
         useless = [f"A{i}" for i in range(8)]
-        for init, action in ("0", r"n < Most /\ n' = n + 1"), ("Most", r"n > 0 /\ n' = n - 1"):
-            spec = f"CONSTANTS {', '.join(useless)}, Most\nVARIABLE n\nInit == n = {init}\nInc == {action}\nNext == Inc"
-            model = f"INIT Init NEXT Next CONSTANTS {' '.join(f'{name} = 1' for name in useless)} Most = 12000"
-            self.write(module("S", spec), {"S.cfg": model, "t.jsonl": json_lines([step("Inc")] * 12001)})
-            self.assertIn("Most were 12001 instead of 12000",
-                          self.check(1, "t.jsonl", "--spec", "S.tla", "--max-explain", "6000000"))
+        spec = f"CONSTANTS {', '.join(useless)}, Most\nVARIABLE n\nInit == n = 0\n" \
+               "Inc == n < Most /\\ n' = n + 1\nNext == Inc"
+        constants = " ".join(f"{name} = 1" for name in useless) + " Most = 12000"
+        self.assertEqual(self.constant_repairs(spec, constants, [step("Inc")] * 12001, "--max-explain", "6000000"),
+                         [("Most=12001)", 0, None)])
 
-    def test_a_long_trace_says_that_a_constant_was_left_out(self):
-        # Step = 2 helps only through the earlier steps.
-        spec = "CONSTANT Step\nVARIABLES n, m\nInit == n = 0 /\\ m = 0\nIdle == m' = m + 1 /\\ UNCHANGED n\n" \
-               "Inc == n' = n + Step /\\ UNCHANGED m\nEnd == n = 2 /\\ UNCHANGED <<n, m>>\nNext == Idle \\/ Inc \\/ End"
-        for count, words, others in ((10, "Step were 2", "not all values"), (12000, "not all values", "Step were 2")):
-            self.write(module("S", spec), {"S.cfg": "INIT Init NEXT Next CONSTANT Step = 1",
-                                           "t.jsonl": json_lines([step("Inc"), *[step("Idle")] * count, step("End")])})
-            report = self.check(1, "t.jsonl", "--spec", "S.tla")
-            self.assertIn(words, report)
-            self.assertNotIn(others, report)
+    def test_a_constant_claims_nothing_about_other_events(self):
+        # Step = 2 would reject the first event.
+        spec = "CONSTANT Step\nVARIABLE n\nInit == n = 0\nInc == n' = n + Step\nNext == Inc"
+        events = [{"action": "Inc", "updates": {"n": n}} for n in (1, 3, 4)]
+        self.assertEqual(self.constant_repairs(spec, "Step = 1", events), [("Step=2)", 0, None)])
+
+    def test_a_constant_of_the_initial_state_is_tried_only_at_the_first_event(self):
+        spec = "CONSTANT Step\nVARIABLE n\nInit == n = Step\nInc == n' = n + Step\nNext == Inc"
+        for values, expected in ((4,), [("Step=2)", 0, None)]), ((2, 4), []):
+            events = [{"action": "Inc", "updates": {"n": n}} for n in values]
+            self.assertEqual(self.constant_repairs(spec, "Step = 1", events), expected)
 
 
 class SecondCheck(EvidenceTest):

@@ -74,13 +74,13 @@ TEST_F(GivenConstants, AreNotTriedOnALargeTraceAndTheReportSaysSo) {
 }
 
 TEST_F(GivenConstants, AreProposedForAViolation) {
-  const std::string repair = "accepted if the model's constant Size were 50 instead of 2, and Readers were {ann, bob}";
+  const std::string repair = "(--constant Size=50); tried on this event only";
   const VerbRun run = CheckLog();
   EXPECT_EQ(run.exit, 1);
   EXPECT_THAT(run.out, HasSubstr(repair));
   EXPECT_THAT(CheckLog({"--repairs", "0"}).out, Not(HasSubstr(repair)));
-  Write("run.log", "who=ann left=49\nwho=bob left=48\nwho=bob left=48\n");
-  EXPECT_THAT(CheckLog().out, HasSubstr("bob}'); event 3 (run.log:3) is rejected then"));
+  Write("run.log", "who=ann left=1\nwho=bob left=0\n");
+  EXPECT_THAT(CheckLog().out, HasSubstr("(--constant 'Readers={ann, bob}')"));
   Write("run.log", "who=ann left=1\nwho=ann left=1\n");
   EXPECT_THAT(CheckLog().out, Not(HasSubstr("constant ")));
 }

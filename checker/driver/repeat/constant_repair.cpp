@@ -11,7 +11,6 @@
 #include "checker/driver/repeat/repeated_check.h"
 #include "checker/driver/repeat/step_trial.h"
 #include "checker/driver/settings.h"
-#include "checker/driver/trace_check.h"
 #include "checker/eval/work_limit.h"
 #include "checker/os/shell_quote.h"
 #include "checker/program/formula_parts.h"
@@ -41,7 +40,7 @@ struct ShownValues {
     const refine::Explanation& explanation = result.explanations.front();
     if (explanation.mismatch) Add(explanation.mismatch->found_value);
     if (explanation.mismatch) Add(explanation.mismatch->expected);
-    // A stale read is no sign of a set that is too small, and each candidate costs a whole check.
+    // A stale read is no sign of a set that is too small.
     if (explanation.check == refine::Check::kGuard) words.clear();
     if (const auto& formula = explanation.formula) {
       if (formula->sides) AddParts({formula->sides->logged, formula->sides->computed});
@@ -103,23 +102,6 @@ std::vector<ModelTerm> OtherValues(const ModelTerm& term, const ShownValues& sho
   return others;
 }
 
-std::uint64_t TrialsAllowedFor(const std::string& path) {
-  constexpr std::uint64_t kTrialsMax = 64;
-  constexpr std::uint64_t kBytesMax = 32U << 20U;
-  const std::uint64_t bytes = EstimateTraceBytes(path);
-  return std::min(kTrialsMax, kBytesMax / std::max<std::uint64_t>(bytes, 1));
-}
-
-// A long search over orders has come no further than the canonical order. Another value is then worth that search only
-// if the canonical order gets past the event. 0: every value is worth it.
-std::uint64_t EventToPassInCanonicalOrder(const refine::CheckResult& result) {
-  constexpr std::uint64_t kCheapCuts = 1'000;
-  const bool is_long = result.orders && result.orders->cuts > kCheapCuts;
-  return is_long && result.failed_at && result.failed_at->index == result.orders->first_rejected
-             ? result.failed_at->index
-             : 0;
-}
-
 // A unit for each byte of the module with Next. LogLines reads the whole log when the specification is loaded.
 std::uint64_t WorkOfLoading(const report::CheckCase& c) {
   const program::Program& program = *c.program;
@@ -145,147 +127,76 @@ std::set<std::uint32_t> ConstantsOfInitialValues(const program::Program& program
   return constants;
 }
 
-class ConstantSearch {
- public:
-  ConstantSearch(const std::string& path, const CheckOptions& options, const report::CheckCase& c, std::size_t index)
-      : reading_(ReadingOf(c)),
-        options_(ForVerdictOnly(options)),
-        index_(index),
-        trials_left_(TrialsAllowedFor(path)),
-        best_(c.result),
-        rejected_(c.rejected),
-        load_work_(WorkOfLoading(c)) {
-    const std::set<std::uint32_t> initial = ConstantsOfInitialValues(*c.program);
-    options_.budget.progress = nullptr;
-    options_.budget.explain_work_max /= 64;
-    for (const auto& [id, replacement] : c.program->model->constants) {
-      const resolve::Constant& constant = c.program->spec->constants[id.index];
-      if (replacement.term && constant.arity == 0)
-        constants_.push_back(
-            {constant.name, DumpModelTerm(*replacement.term), *replacement.term, initial.contains(id.index)});
-    }
-  }
-
-  [[nodiscard]] bool is_too_large() const { return trials_left_ == 0 && !constants_.empty(); }
-
-  [[nodiscard]] bool is_out_of_work() const { return is_out_of_work_; }
-  // Why the last round has left out values, apart from the work. Empty: it has not, or it has found one that helps.
-  [[nodiscard]] const std::string& omission() const { return omission_; }
-
-  std::optional<refine::Repair> Run() {
-    while (best_.verdict == refine::Verdict::kViolates && !best_.explanations.empty() && Improve()) {
-    }
-    refine::Repair repair{.kind = refine::RepairKind::kConstant, .helps = true, .changes_model = true};
-    std::string flags;
-    for (const Constant& constant : constants_) {
-      const std::string value = DumpModelTerm(constant.value);
-      if (value == constant.original) continue;
-      repair.text += (flags.empty() ? "the model's constant " : ", and ") + constant.name + " were " + value +
-                     " instead of " + constant.original;
-      flags += " --constant " + os::QuoteForShell(constant.name + "=" + value);
-    }
-    if (flags.empty()) return std::nullopt;
-    repair.text += " (" + flags.substr(1) + ")";
-    if (best_.verdict == refine::Verdict::kViolates && best_.failed_at) {
-      repair.refused_then = best_.failed_at->index;
-      repair.refused_then_id = best_.failed_at->id;
-      repair.refused_then_where = *best_.failed_at;
-    }
-    return repair;
-  }
-
- private:
-  struct Constant {
-    std::string name;
-    std::string original;
-    ModelTerm value;
-    bool is_initial = false;  // a value of an initial state depends on it
-  };
-
-  // Each constant gets its nearest candidate before any gets its second.
-  bool Improve() {
-    const ShownValues shown(best_);
-    std::multimap<std::size_t, std::pair<Constant*, ModelTerm>> by_rank;
-    for (Constant& constant : constants_) {
-      std::size_t rank = constant.value.elements.empty() ? 1 : 0;
-      for (ModelTerm& value : OtherValues(constant.value, shown))
-        by_rank.emplace(rank++, std::pair(&constant, std::move(value)));
-    }
-    // A long check is repeated only for a value that helps the rejected step, or that changes the first state.
-    constexpr std::uint64_t kCheapWork = 200'000;
-    std::optional<StepTrial> step;
-    if (best_.failed_at && refine::WorkOf(best_) > kCheapWork) step.emplace(reading_, index_, best_, rejected_);
-    for (auto& [rank, change] : by_rank) {
-      if (refine::TimeLimit::IsReached(options_.budget.time_limit)) break;
-      if (trials_left_ == 0) {
-        omission_ = "they would need too many further checks of the trace";
-        return false;
-      }
-      // A value can only help if the check gets at least as far.
-      is_out_of_work_ = eval::WorkLimit::units_left() <= refine::WorkOf(best_);
-      if (is_out_of_work_) return false;
-      std::swap(change.first->value, change.second);
-      const bool is_useless = step && !change.first->is_initial && step->IsRejectedAlike(TrialOptions());
-      if (is_useless) {
-        eval::WorkLimit::TrySpend(load_work_ + kCheapWork / 2);
-        omission_ = "the trace is long, so it was checked again only with values that change the rejected step";
-      } else if (GetsFurther()) {
-        omission_.clear();
-        return true;
-      }
-      std::swap(change.first->value, change.second);
-    }
-    if (!by_rank.empty() && refine::TimeLimit::IsReached(options_.budget.time_limit))
-      omission_ = options_.budget.time_limit->Reason();
-    return false;
-  }
-
-  [[nodiscard]] CheckOptions TrialOptions() const {
-    CheckOptions options = options_;
-    options.budget.orders.canonical_events_min = EventToPassInCanonicalOrder(best_);
-    for (const Constant& constant : constants_) {
-      if (const std::string value = DumpModelTerm(constant.value); value != constant.original)
-        options.constants.push_back(constant.name + "=" + value);
-    }
-    return options;
-  }
-
-  bool GetsFurther() {
-    --trials_left_;
-    const std::uint64_t allowed = eval::WorkLimit::units_left();
-    std::vector<report::CheckCase> cases = CheckTraceAs(reading_, TrialOptions());
-    is_out_of_work_ = eval::WorkLimit::is_reached();
-    if (index_ >= cases.size() || is_out_of_work_) return false;
-    refine::CheckResult& result = cases[index_].result;
-    // The evaluator counts nothing for reading events, for cuts and for queries.
-    const std::uint64_t counted = allowed - eval::WorkLimit::units_left();
-    eval::WorkLimit::TrySpend(std::max({counted, refine::WorkOf(result), load_work_}) - counted);
-    if (result.limit) {
-      trials_left_ = 0;  // the next one would cost as much
-      omission_ = "the check with one of them was inconclusive";
-    } else if (result.verdict == refine::Verdict::kViolates && result.failed_at && !result.orders &&
-               result.failed_at->index <= EventToPassInCanonicalOrder(best_)) {
-      omission_ = "the search for an order of the events is slow, so some values were tried in one order only";
-    }
-    const bool fails_later = result.verdict == refine::Verdict::kViolates && result.failed_at && best_.failed_at &&
-                             result.failed_at->index > best_.failed_at->index;
-    if (result.verdict != refine::Verdict::kConforms && !fails_later) return false;
-    best_ = std::move(result);
-    rejected_ = cases[index_].rejected;
-    return true;
-  }
-
-  Reading reading_;
-  CheckOptions options_;
-  std::size_t index_;  // among the cases of the trace
-  std::uint64_t trials_left_;
-  bool is_out_of_work_ = false;
-  std::string omission_;
-  refine::CheckResult best_;
-  std::shared_ptr<const report::RejectedEvent> rejected_;  // of `best_`
-  std::uint64_t load_work_;                                // of one trial
-  std::vector<Constant> constants_;
+struct ConstantChange {
+  std::string name;
+  std::string from;
+  std::string to;
 };
+
+// Each constant gets its nearest candidate before any gets its second.
+std::multimap<std::size_t, ConstantChange> RankConstantChanges(const report::CheckCase& c, const StepTrial& trial) {
+  const ShownValues shown(c.result);
+  // With another initial value the run would not have reached the states from which the event is tried.
+  const auto fixed = trial.begins_in_init() ? std::set<std::uint32_t>() : ConstantsOfInitialValues(*c.program);
+  std::multimap<std::size_t, ConstantChange> by_rank;
+  for (const auto& [id, replacement] : c.program->model->constants) {
+    const resolve::Constant& constant = c.program->spec->constants[id.index];
+    if (!replacement.term || constant.arity > 0 || fixed.contains(id.index)) continue;
+    std::size_t rank = replacement.term->elements.empty() ? 1 : 0;
+    for (const ModelTerm& value : OtherValues(*replacement.term, shown))
+      by_rank.emplace(rank++, ConstantChange{constant.name, DumpModelTerm(*replacement.term), DumpModelTerm(value)});
+  }
+  return by_rank;
+}
+
+void AddRepairOf(const ConstantChange& change, const refine::EventReference& rejected, refine::CheckResult& result) {
+  const std::string option = "--constant " + os::QuoteForShell(change.name + "=" + change.to);
+  // The other repairs have been tried on more events, so those that help come first.
+  result.repairs.insert(std::ranges::find(result.repairs, false, &refine::Repair::helps),
+                        {.kind = refine::RepairKind::kConstant,
+                         .helps = true,
+                         .text = "the model's constant " + change.name + " were " + change.to + " instead of " +
+                                 change.from + " (" + option + ")",
+                         .event = rejected.index,
+                         .event_id = rejected.id,
+                         .is_partly_tried = true,
+                         .changes_model = true});
+}
+
+// Returns why values were left out, or an empty text.
+std::string TryOtherConstants(const std::string& path, const CheckOptions& given, std::size_t case_index,
+                              const refine::EventReference& rejected, report::CheckCase& c) {
+  constexpr std::uint64_t kBytesMax = 32U << 20U;  // each trial opens the trace, which may mean sorting it
+  constexpr std::uint64_t kWorkOfOpening = 100'000;
+  StepTrial trial(ReadingOf(c), case_index, c, rejected);
+  const auto changes = RankConstantChanges(c, trial);
+  if (changes.empty() || !trial.is_possible()) return "";
+  if (EstimateTraceBytes(path) > kBytesMax) {
+    return "other values of the model's constants were not tried, because the trace has over 32 MiB; "
+           "--constant sets one";
+  }
+  const std::string omission = "not all values of the model's constants were tried";
+  const eval::WorkLimit limit(refine::AllowanceAfter(refine::WorkOf(c.result), given.budget));
+  const std::uint64_t load_work = WorkOfLoading(c);
+  CheckOptions options = ForVerdictOnly(given);
+  options.budget.progress = nullptr;
+  options.budget.explain_work_max /= 64;  // nobody reads why a trial fails
+  for (const auto& [rank, change] : changes) {
+    if (refine::TimeLimit::IsReached(given.budget.time_limit))
+      return omission + ": " + given.budget.time_limit->Reason() + "; --constant sets one";
+    if (eval::WorkLimit::units_left() <= load_work) return refine::WorkLimitWarning(omission, given.budget);
+    CheckOptions changed = options;
+    changed.constants.push_back(change.name + "=" + change.to);
+    const bool is_accepted = trial.IsAccepted(std::move(changed));
+    // A trial allows the hidden steps anew, so it may accept the event whatever the constants are.
+    const bool helps = is_accepted && !trial.IsAccepted(options);
+    if (eval::WorkLimit::is_reached()) return refine::WorkLimitWarning(omission, given.budget);
+    if (helps) AddRepairOf(change, rejected, c.result);
+    if (is_accepted) break;
+    eval::WorkLimit::TrySpend(load_work + kWorkOfOpening);
+  }
+  return "";
+}
 
 // A run states its constants in its header, and a driven system receives them from Kelpie.
 bool HasKnownConstants(const std::string& path, const report::CheckCase& checked) {
@@ -302,34 +213,13 @@ void AddConstantRepairs(const std::string& path, const CheckOptions& options, st
     return;
   for (std::size_t i = 0; i < cases.size(); ++i) {
     refine::CheckResult& result = cases[i].result;
-    if (result.verdict != refine::Verdict::kViolates || !result.failed_at || trace::file::IsReadOnce(path)) continue;
+    if (result.verdict != refine::Verdict::kViolates || !result.failed_at || result.explanations.empty()) continue;
     const refine::EventReference rejected = *result.failed_at;
-    if (HasKnownConstants(path, cases[i])) continue;
-    const eval::WorkLimit limit(refine::AllowanceAfter(refine::WorkOf(result), options.budget));
-    ConstantSearch search(path, options, cases[i], i);
-    if (search.is_too_large()) {
-      result.AddDoubt({trace::DoubtKind::kIncompleteReport,
-                       "other values of the model's constants were not tried, because the trace has over 32 MiB; "
-                       "--constant sets one"});
-      continue;
-    }
+    if (trace::file::IsReadOnce(path) || HasKnownConstants(path, cases[i])) continue;
     const auto begin = std::chrono::steady_clock::now();
-    std::optional<refine::Repair> repair = search.Run();
+    const std::string omission = TryOtherConstants(path, options, i, rejected, cases[i]);
     cases[i].seconds += std::chrono::duration<double>(std::chrono::steady_clock::now() - begin).count();
-    if (search.is_out_of_work()) {
-      result.AddDoubt({trace::DoubtKind::kIncompleteReport,
-                       refine::WorkLimitWarning("not all values of the model's constants were tried", options.budget)});
-    } else if (!search.omission().empty()) {
-      result.AddDoubt({trace::DoubtKind::kIncompleteReport, "not all values of the model's constants were tried: " +
-                                                                search.omission() + "; --constant sets one"});
-    }
-    if (!repair) continue;
-    repair->event = rejected.index;
-    repair->event_id = rejected.id;
-    const auto explains_less = [end = repair->refused_then](const refine::Repair& other) {
-      return end == 0 || !other.helps || (other.refused_then != 0 && other.refused_then < end);
-    };
-    result.repairs.insert(std::ranges::find_if(result.repairs, explains_less), std::move(*repair));
+    if (!omission.empty()) result.AddDoubt({trace::DoubtKind::kIncompleteReport, omission});
   }
 }
 

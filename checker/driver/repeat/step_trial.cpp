@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "checker/base/assert.h"
 #include "checker/driver/input/event_stream.h"
 #include "checker/driver/input/trace_input.h"
 
@@ -11,8 +12,7 @@ namespace kelpie::driver {
 namespace {
 
 // Whether the explanations have the states before the whole event.
-bool IsOneStep(const refine::CheckResult& result) {
-  const refine::EventReference& event = *result.failed_at;
+bool IsOneStep(const refine::CheckResult& result, const refine::EventReference& event) {
   const auto has_state = [](const refine::Explanation& one) { return !one.before.empty(); };
   return event.part <= 1 && (event.kind == trace::EventKind::kStep || event.kind == trace::EventKind::kObserve) &&
          std::ranges::all_of(result.explanations, has_state);
@@ -20,23 +20,29 @@ bool IsOneStep(const refine::CheckResult& result) {
 
 }  // namespace
 
-StepTrial::StepTrial(const Reading& reading, std::size_t case_index, const refine::CheckResult& result,
-                     std::shared_ptr<const report::RejectedEvent> rejected)
-    : reading_(reading), case_index_(case_index), result_(result), can_tell_(IsOneStep(result)) {
-  if (rejected && rejected->where.index == result.failed_at->index && rejected->where.id == result.failed_at->id)
-    rejected_ = std::move(rejected);
+StepTrial::StepTrial(Reading reading, std::size_t case_index, const report::CheckCase& checked,
+                     refine::EventReference where)
+    : reading_(std::move(reading)),
+      case_index_(case_index),
+      where_(std::move(where)),
+      begins_in_init_(checked.result.event_count == 1 && !checked.result.orders),
+      is_possible_(begins_in_init_ || IsOneStep(checked.result, where_)) {
+  KELPIE_ASSERT(!checked.result.explanations.empty(), "the explanations have the states before the event");
+  for (const refine::Explanation& one : checked.result.explanations) before_.push_back(one.before);
+  if (checked.rejected && checked.rejected->where.index == where_.index && checked.rejected->where.id == where_.id)
+    rejected_ = checked.rejected;
 }
 
 void StepTrial::FindEvent(EventStream& events) {
   const trace::Event* event = events.Next();
-  while (event != nullptr && events.where().index < result_.failed_at->index) event = events.Next();
-  can_tell_ = event != nullptr && events.where().id == result_.failed_at->id;
-  if (can_tell_)
+  while (event != nullptr && events.where().index < where_.index) event = events.Next();
+  is_possible_ = event != nullptr && events.where().id == where_.id;
+  if (is_possible_)
     rejected_ = std::make_shared<const report::RejectedEvent>(report::RejectedEvent{*event, events.where()});
 }
 
-bool StepTrial::IsRejectedAlike(CheckOptions options) {
-  if (!can_tell_) return false;
+bool StepTrial::IsAccepted(CheckOptions options) {
+  if (!is_possible_) return false;
   options.is_frontier_only = true;
   options.is_depth_first = false;
   TraceInput input(reading_, std::move(options), {.is_corrected = true});
@@ -46,17 +52,15 @@ bool StepTrial::IsRejectedAlike(CheckOptions options) {
   if (!side.checker) return false;
   if (!rejected_) FindEvent(*events);
   if (!rejected_) return false;
-  refine::Checkpoint start = side.checker->Remember();
-  start.is_started = start.has_observed = true;
-  for (const refine::Explanation& one : result_.explanations) start.frontier.push_back({one.before});
-  side.checker->GoOnFrom(std::move(start));
+  if (!begins_in_init_) {
+    refine::Checkpoint start = side.checker->Remember();
+    start.is_started = start.has_observed = true;
+    for (const eval::State& state : before_) start.frontier.push_back({state});
+    side.checker->GoOnFrom(std::move(start));
+  }
   side.Feed(rejected_->event, rejected_->where);
-  if (side.mapping_error || !side.checker->is_final() || side.checker->needs_orders()) return false;
-  // The old states may break an invariant of the new constants, which the whole check would not.
-  const refine::CheckResult again = side.checker->Finish();
-  const refine::Explanation& first = result_.explanations.front();
-  return again.verdict == refine::Verdict::kViolates && !again.explanations.empty() &&
-         again.explanations.front().check == first.check && again.explanations.front().name == first.name;
+  // With other constants a mapping may ignore the line, which is no step of the specification.
+  return !side.is_judged() && !side.checker->needs_orders() && side.checker->event_count() == 1;
 }
 
 }  // namespace kelpie::driver

@@ -1,13 +1,14 @@
 // Tries the rejected event alone under other constants, from the states in which it was rejected.
 //
-//   StepTrial trial(reading, case_index, result, checked.rejected);
-//   if (!trial.IsRejectedAlike(options)) CheckTraceAs(reading, options);
+//   StepTrial trial(reading, case_index, checked, rejected);
+//   if (trial.is_possible() && trial.IsAccepted(options)) ...
 //
 // Cost: each trial loads the specification. The trace is read up to the event only if the check has not kept it.
 #pragma once
 
 #include <cstddef>
 #include <memory>
+#include <vector>
 
 #include "checker/driver/check_options.h"
 #include "checker/driver/reading/reading.h"
@@ -20,20 +21,24 @@ class EventStream;
 
 class StepTrial {
  public:
-  // `reading` and `result` outlive the object. Requires: the result is a violation with an event and an explanation.
-  StepTrial(const Reading& reading, std::size_t case_index, const refine::CheckResult& result,
-            std::shared_ptr<const report::RejectedEvent> rejected);
+  // Requires: `checked` is a violation at the event `where`, with an explanation.
+  StepTrial(Reading reading, std::size_t case_index, const report::CheckCase& checked, refine::EventReference where);
 
-  // Whether the same check rejects the event again. False also where one step cannot tell, as for an operation.
-  [[nodiscard]] bool IsRejectedAlike(CheckOptions options);
+  // False where one step cannot tell, as for an operation.
+  [[nodiscard]] bool is_possible() const { return is_possible_; }
+  // The event is the first one, so each trial has the initial states of its own constants.
+  [[nodiscard]] bool begins_in_init() const { return begins_in_init_; }
+  [[nodiscard]] bool IsAccepted(CheckOptions options);
 
  private:
   void FindEvent(EventStream& events);
 
-  const Reading& reading_;
+  Reading reading_;
   std::size_t case_index_;
-  const refine::CheckResult& result_;
-  bool can_tell_;
+  refine::EventReference where_;
+  bool begins_in_init_;
+  bool is_possible_;
+  std::vector<eval::State> before_;
   std::shared_ptr<const report::RejectedEvent> rejected_;  // null: it must still be read
 };
 

@@ -77,7 +77,6 @@ class AllOrders {
                           ? setup_.budget.hidden.has_unbounded() || HasTooManyStates(canonical->result)
                           : !canonical && setup_.budget.hidden.has_unbounded();
     if (canonical && IsRejection(canonical->result)) {
-      if (first_rejected_ > 0 && first_rejected_ <= setup_.budget.orders.canonical_events_min) return canonical;
       canonical->result.orders = OrderReport{.cuts = 0, .order = {}, .is_canonical = true};
       canonical->result.orders->reached_count = canonical->result.event_count;
       furthest_ = std::move(canonical);
@@ -91,7 +90,6 @@ class AllOrders {
     if (has_failed_) return std::nullopt;
     OrderOutcome outcome = final_ ? std::move(*final_) : Conclude();
     outcome.schedule = std::move(schedule_);
-    if (outcome.result.orders) outcome.result.orders->first_rejected = first_rejected_;
     return outcome;
   }
 
