@@ -18,6 +18,17 @@ std::vector<ExprId> WalkExprs(const resolve::ResolvedSpec& spec, std::vector<Exp
 // All expressions in the formulas and in the definitions that they name, even if the model replaces one by a value.
 [[nodiscard]] std::vector<ExprId> MentionedExprs(const Program& program, std::vector<ExprId> formulas);
 
+// The expressions that evaluating `roots` may reach, sorted by id. With `enters`, the search goes only into the
+// expressions that it accepts, and not into the arguments of operators.
+[[nodiscard]] std::vector<ExprId> ReachedExprs(const Program& program, std::vector<ExprId> roots,
+                                               bool (*enters)(const resolve::Expr&) = nullptr);
+// Whether one of those expressions passes the test.
+[[nodiscard]] bool Reaches(const Program& program, ExprId root, const std::function<bool(const resolve::Expr&)>& test,
+                           bool (*enters)(const resolve::Expr&) = nullptr);
+[[nodiscard]] inline bool IsPrimeExpr(const resolve::Expr& e) { return e.kind == resolve::ExprKind::kPrime; }
+// As `enters`, it leads to the conjuncts of a formula.
+[[nodiscard]] bool HasConjuncts(const resolve::Expr& e);
+
 // Which variables an expression may read, primed or not. An upper bound; ENABLED reads all. Cost: O(size of what is
 // applied), once a call.
 [[nodiscard]] std::vector<bool> VariablesRead(const Program& program, ExprId expr);

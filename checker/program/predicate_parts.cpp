@@ -68,6 +68,26 @@ std::vector<ExprId> MentionedExprs(const Program& program, std::vector<ExprId> f
   });
 }
 
+std::vector<ExprId> ReachedExprs(const Program& program, std::vector<ExprId> roots, bool (*enters)(const Expr&)) {
+  auto reached = WalkExprs(*program.spec, std::move(roots), [&](const Expr& e, std::vector<ExprId>& open) {
+    if (enters != nullptr && !enters(e)) return;
+    if (e.definition.is_valid() && !program.IsReplacedByValue(e.definition)) open.push_back(program.Body(e.definition));
+    if (enters == nullptr || !e.definition.is_valid())
+      resolve::ForEachPart(e, [&](ExprId part) { open.push_back(part); });
+  });
+  std::ranges::sort(reached);
+  return reached;
+}
+
+bool Reaches(const Program& program, ExprId root, const std::function<bool(const Expr&)>& test,
+             bool (*enters)(const Expr&)) {
+  return std::ranges::any_of(ReachedExprs(program, {root}, enters), [&](ExprId id) { return test(program.expr(id)); });
+}
+
+bool HasConjuncts(const Expr& e) {
+  return e.kind == ExprKind::kAnd || e.kind == ExprKind::kForAll || e.kind == ExprKind::kApply;
+}
+
 std::vector<bool> VariablesRead(const Program& program, ExprId expr) {
   std::vector<bool> reads(program.spec->variables.size(), false);
   ExprFacts facts(program);

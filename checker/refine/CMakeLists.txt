@@ -10,7 +10,7 @@ kelpie_room(checker/refine
     backtrack/path_search.cpp backtrack/symmetry.cpp
     coverage/action_pairs.cpp coverage/antecedents.cpp coverage/condition_counts.cpp coverage/coverage_tracker.cpp
     coverage/alteration.cpp coverage/false_guards.cpp coverage/sensitivity.cpp coverage/termination.cpp
-    coverage/unlogged_invariants.cpp coverage/vacuity.cpp
+    coverage/formula_conditions.cpp coverage/truth_bounds.cpp coverage/unlogged_invariants.cpp coverage/vacuity.cpp
     directed/directed_search.cpp directed/distance.cpp directed/gap_search.cpp directed/preconditions.cpp
     directed/state_change.cpp directed/step_ages.cpp directed/subgoals.cpp directed/gap_refill.cpp directed/gap_reviser.cpp
     explain/branch_choice.cpp explain/field_changes.cpp explain/nearness.cpp explain/unapplied_claim.cpp

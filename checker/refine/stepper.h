@@ -85,6 +85,8 @@ class Stepper {
   [[nodiscard]] std::optional<ArgumentFilter>& unkept_arguments() { return unkept_arguments_; }
   // From now on, Link evaluates the premises of these invariants for each candidate that has not tested them yet.
   void WatchPremises(const InvariantSet& invariants);
+  // Null until a premise is watched.
+  [[nodiscard]] const Antecedents* antecedents() const { return antecedents_.get(); }
   // Those of the last call that have a premise.
   [[nodiscard]] const InvariantSet& watched_premises() const { return watched_premises_; }
   // Candidate::tested, and the watched invariants whose premises hold in the candidate's own state.

@@ -81,6 +81,21 @@ class Conjuncts(EvidenceTest):
             self.write(log("up", "jump"))
             self.assertEqual(self.vacuous(1), [])
 
+    def test_an_implication_of_false_needs_no_violation_to_count_as_tested(self):
+        self.write(log("up", "jump"))
+        for formula, expected in ("n = 50 => FALSE", []), ("n = 50 => (n = 60 => FALSE)", ["Inv"]):
+            self.prepare("Inv == " + formula)
+            self.assertEqual(self.vacuous(2 if expected else 0, "--strict"), expected)
+
+    def test_the_search_for_premises_has_a_limit(self):
+        doubled = "P0(k) == n # k\n" + "".join(f"P{i + 1}(k) == P{i}(k) /\\ P{i}(k)\n" for i in range(13))
+        self.write(log("up", "jump"))
+        for declarations in "", KEYED:
+            for name, codes in ("P3", []), ("P13", ["audit-cap"]):
+                self.prepare(f"{doubled}Inv == {name}(7)", declarations)
+                doubts = self.check_json(2 if codes else 0, *CHECK, "--strict")["doubts"]
+                self.assertEqual([doubt["code"] for doubt in doubts], codes)
+
     def test_a_checkpoint_without_conjuncts_raises_no_false_alarm(self):
         self.prepare(r"Inv == TypeOK /\ Low")
         self.write(log("up", "jump", *["up"] * 30))

@@ -42,7 +42,7 @@ ActionUse FindActionUse(eval::Evaluator& evaluator, resolve::DefinitionId action
       return evaluator.Holds(program.Body(constraint), &state, &next).value_or(true);
     });
   };
-  const bool has_prime = Reaches(program, program.Body(action), IsPrimeExpr);
+  const bool has_prime = Reaches(program, program.Body(action), program::IsPrimeExpr);
   bool is_enabled = false;
   const bool is_taken = states.Any([&](const eval::State& state, bool /*is_initial*/) {
     const auto successors = ListSuccessors(evaluator, state, &claim);
@@ -60,12 +60,13 @@ ActionUse FindActionUse(eval::Evaluator& evaluator, resolve::DefinitionId action
 // Whether a guard of the action is a Boolean constant of the model, or its negation, and is false.
 bool IsSwitchedOff(eval::Evaluator& evaluator, resolve::DefinitionId action) {
   const program::Program& program = evaluator.program();
-  return std::ranges::any_of(ReachedExprs(program, {program.Body(action)}, HasConjuncts), [&](resolve::ExprId id) {
-    const resolve::Expr& e = program.expr(id);
-    const resolve::Expr& name = IsBuiltin(e, resolve::Builtin::kNot) ? program.expr(e.operands[0]) : e;
-    if (name.kind != resolve::ExprKind::kConstant || !name.operands.empty()) return false;
-    return !evaluator.Holds(id, nullptr, nullptr).value_or(true);
-  });
+  return std::ranges::any_of(
+      ReachedExprs(program, {program.Body(action)}, program::HasConjuncts), [&](resolve::ExprId id) {
+        const resolve::Expr& e = program.expr(id);
+        const resolve::Expr& name = IsBuiltin(e, resolve::Builtin::kNot) ? program.expr(e.operands[0]) : e;
+        if (name.kind != resolve::ExprKind::kConstant || !name.operands.empty()) return false;
+        return !evaluator.Holds(id, nullptr, nullptr).value_or(true);
+      });
 }
 
 // The conjuncts of invariants that read just one variable, which has one value in all states. Such a flag records

@@ -19,31 +19,10 @@ void AddDoubtAt(DoubtKind kind, const tla::Place& place, std::string cause, trac
   trace::AddOnce({kind, {.file = place.file, .line = place.line}, std::move(cause)}, doubts);
 }
 
-std::vector<ExprId> ReachedExprs(const program::Program& program, std::vector<ExprId> roots,
-                                 bool (*enters)(const Expr&)) {
-  auto reached = program::WalkExprs(*program.spec, std::move(roots), [&](const Expr& e, std::vector<ExprId>& open) {
-    if (enters != nullptr && !enters(e)) return;
-    if (e.definition.is_valid() && !program.IsReplacedByValue(e.definition)) open.push_back(program.Body(e.definition));
-    if (enters == nullptr || !e.definition.is_valid())
-      resolve::ForEachPart(e, [&](ExprId part) { open.push_back(part); });
-  });
-  std::ranges::sort(reached);
-  return reached;
-}
-
-bool Reaches(const program::Program& program, ExprId root, const std::function<bool(const Expr&)>& test,
-             bool (*enters)(const Expr&)) {
-  return std::ranges::any_of(ReachedExprs(program, {root}, enters), [&](ExprId id) { return test(program.expr(id)); });
-}
-
-bool HasConjuncts(const Expr& e) {
-  return e.kind == ExprKind::kAnd || e.kind == ExprKind::kForAll || e.kind == ExprKind::kApply;
-}
-
 std::vector<program::PredicatePart> InvariantPartsBeyondTypes(const program::Program& program) {
   const auto is_type = [](const Expr& e) { return IsBuiltin(e, {resolve::Builtin::kIn, resolve::Builtin::kSubsetEq}); };
   std::vector<program::PredicatePart> parts = program::SplitInvariants(program);
-  std::erase_if(parts, [&](const auto& part) { return Reaches(program, part.expr, is_type, HasConjuncts); });
+  std::erase_if(parts, [&](const auto& part) { return Reaches(program, part.expr, is_type, program::HasConjuncts); });
   return parts;
 }
 
@@ -61,7 +40,7 @@ bool IsOnlyInitial(const program::Program& program, const std::string& name) {
 bool HasStrayPredicate(const program::Program& program, ExprId property) {
   const auto is_state = [](const Expr& e) { return e.level == resolve::Level::kState; };
   const auto is_square = [](const Expr& e) { return e.kind == ExprKind::kSquareAction; };
-  return Reaches(program, property, is_state, HasConjuncts) && !Reaches(program, property, is_square);
+  return Reaches(program, property, is_state, program::HasConjuncts) && !Reaches(program, property, is_square);
 }
 
 // [][held]_data and [][x = none]_x need no prime, because they tell when their subscript may change.

@@ -5,6 +5,7 @@
 
 #include "checker/driver/model/formula_doubts.h"
 #include "checker/program/expr_facts.h"
+#include "checker/program/formula_parts.h"
 #include "tla/resolve/expr_parts.h"
 #include "tla/resolve/scope.h"
 #include "trace/value/doubt_kind.h"

@@ -107,7 +107,8 @@ bool MayChangeSlot(const program::Program& program, program::ExprFacts& facts, E
   std::ptrdiff_t count = 0;
   for (const ExprId id : ReachedExprs(program, {action})) {
     const Expr& e = program.expr(id);
-    if (IsPrimeExpr(e)) count += facts.Of(id).variables.empty() ? 1 : std::ranges::count(facts.Of(id).variables, slot);
+    if (program::IsPrimeExpr(e))
+      count += facts.Of(id).variables.empty() ? 1 : std::ranges::count(facts.Of(id).variables, slot);
     if (KeepsSlot(program, e, slot)) --count;
   }
   return count > 0;
@@ -167,7 +168,7 @@ void AddUnusedActions(program::Program program, const tla::SourceMap& sources, t
     if (HasActionOfNext(program, parts) || program.overrides.contains(id.index) || program.model->alias == id) {
       roots.push_back(action.body);
     } else if (const auto declared = std::ranges::count_if(spec.variables, is_beside);
-               Reaches(program, action.body, IsPrimeExpr) &&
+               Reaches(program, action.body, program::IsPrimeExpr) &&
                std::ssize(facts.Of(action.body).variables) >= (declared > 0 ? declared : std::ssize(spec.variables))) {
       candidates.push_back(&action);
     }
@@ -194,7 +195,7 @@ void AddNarrowSubscripts(const program::Program& program, const tla::SourceMap& 
                std::ranges::includes(watched, facts.Of(e.operands[0]).variables);
       };
       if (watched.empty() || HasActionOfNext(program, ReachedExprs(program, {square.operands[0]}))) continue;
-      std::vector<ExprId> conjuncts = ReachedExprs(program, {square.operands[0]}, HasConjuncts);
+      std::vector<ExprId> conjuncts = ReachedExprs(program, {square.operands[0]}, program::HasConjuncts);
       std::erase_if(conjuncts, [&](ExprId part) { return Reaches(program, part, is_about_subscript); });
       for (const ExprId part : ReachedExprs(program, conjuncts)) {
         if (program.expr(part).kind != ExprKind::kPrime && program.expr(part).kind != ExprKind::kUnchanged) continue;

@@ -5,6 +5,7 @@
 #include "checker/driver/model/formula_doubts.h"
 #include "checker/program/expr_editor.h"
 #include "checker/program/expr_facts.h"
+#include "checker/program/formula_parts.h"
 #include "tla/resolve/expr_parts.h"
 #include "trace/value/doubt_kind.h"
 
@@ -45,10 +46,10 @@ bool LimitsNumber(const program::Program& program, ExprId constraint) {
 // Unlike an action, x' >= x and done => x' = x cannot give a variable its next value.
 bool IsStepPredicate(const program::Program& program, ExprId formula) {
   const auto may_assign = [](const Expr& e) {
-    return e.level == Level::kAction && !HasConjuncts(e) &&
+    return e.level == Level::kAction && !program::HasConjuncts(e) &&
            (e.kind != ExprKind::kBuiltin || IsBuiltin(e, {Builtin::kEqual, Builtin::kIn}));
   };
-  return !Reaches(program, formula, may_assign, HasConjuncts);
+  return !Reaches(program, formula, may_assign, program::HasConjuncts);
 }
 
 // The conjuncts of a property, with P in place of []P. A specification and a fairness condition have none.

@@ -2,16 +2,18 @@
 
 #include <algorithm>
 
-#include "checker/driver/model/formula_conditions.h"
 #include "checker/driver/model/formula_doubts.h"
 #include "checker/explore/store/state_store.h"
 #include "checker/program/expr_facts.h"
 #include "checker/refine/backtrack/name_classes.h"
 #include "checker/refine/backtrack/name_uses.h"
+#include "checker/refine/coverage/formula_conditions.h"
 #include "trace/value/doubt_kind.h"
 
 namespace kelpie::driver {
 
+using refine::ConditionFinder;
+using refine::FormulaCondition;
 using resolve::ExprId;
 
 namespace {
@@ -70,13 +72,13 @@ bool TestConditions(eval::Evaluator& evaluator, StateScan& states, std::vector<C
   program::ExprFacts facts(evaluator.program());
   std::vector<ConditionTest*> of_states;
   std::vector<ConditionTest*> of_steps;
-  for (ConditionTest& one : tests) (facts.Of(one.condition.expr).reads_next ? of_steps : of_states).push_back(&one);
+  for (ConditionTest& one : tests) (facts.Of(one.condition.unmet).reads_next ? of_steps : of_states).push_back(&one);
   bool has_all_steps = true;
   states.Any([&](const eval::State& state, bool is_initial) {
     const auto is_any_left = [&](std::vector<ConditionTest*>& unmet, const eval::State& next) {
       std::erase_if(unmet, [&](ConditionTest* one) {
         if (one->condition.is_initial && !is_initial) return false;
-        return one->is_met = evaluator.Holds(one->condition.expr, &state, &next).value_or(true);
+        return one->is_met = !evaluator.Holds(one->condition.unmet, &state, &next).value_or(false);
       });
       return !unmet.empty();
     };
@@ -113,7 +115,7 @@ void AddVacuousFormulas(const program::Program& program, const eval::EvalOptions
   }
   for (std::size_t i = 0; i < tests.size(); ++i) {
     const auto& [condition, kind, finding, is_met] = tests[i];
-    if (is_met || MayBreakSymmetry(evaluator, condition.expr)) continue;
+    if (is_met || MayBreakSymmetry(evaluator, condition.unmet)) continue;
     AddDoubtAt(kind, sources.PlaceOf(condition.span),
                finding + ", because " + condition.cause +
                    (condition.is_initial ? " in an initial state; [] and ~> apply to every state" : ""),

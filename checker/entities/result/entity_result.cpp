@@ -203,7 +203,7 @@ class ResultMaker {
       if (tally_.antecedents_met[i] == 0 && !is_broken(invariants[i].listed_name))
         result_.vacuity.trivial_invariants.push_back(invariants[i].name);
     }
-    refine::DoubtUnexaminedInvariants(*side_.loaded.program, result_);
+    refine::DoubtUnexaminedInvariants(refine::FindPremises(*side_.loaded.program), result_);
   }
 
   // It explains better than anything else why no line was taken.

@@ -3,9 +3,8 @@
 //   Antecedents antecedents(program, constants, true);
 //   tested |= antecedents.FindMet(state, antecedents.examined() & ~tested);      // for each state
 //
-// P => Q says nothing while P is false, and \A x \in S : P(x) => Q(x) while no x satisfies P. That is asked of the
-// invariant with FALSE in the place of its conclusions: while that holds, none of them was ever looked at. An invariant
-// of another form says something in every state, and so does one that the question cannot be asked of.
+// P => Q says nothing while P is false, and \A x \in S : P(x) => Q(x) while no x satisfies P. ConditionFinder finds
+// these premises. An invariant without one says something in every state, and so does one whose premise has no value.
 // Cost: that of the invariants which are asked for, of what changes from one call to the next.
 #pragma once
 
@@ -27,18 +26,20 @@ struct ExaminedInvariant {
 // about premises numbers the invariants as this list does.
 [[nodiscard]] std::vector<ExaminedInvariant> ExaminedInvariants(const program::Program& program);
 
-// The invariants with FALSE in the place of their conclusions.
-struct EmptiedInvariants {
+struct InvariantPremises {
   std::shared_ptr<const program::Program> program;
-  std::vector<resolve::ExprId> formulas;  // by invariant; invalid: it says something in every state
+  // By invariant: a formula of `program` that holds while no conclusion is evaluated. Invalid: it has no premise.
+  std::vector<resolve::ExprId> unmet;
+  bool is_complete = true;  // false: the parts beyond ConditionFinder::kPartsCap count as conclusions
 };
-[[nodiscard]] EmptiedInvariants EmptyInvariants(const program::Program& program);
+[[nodiscard]] InvariantPremises FindPremises(const program::Program& program);
 
 class Antecedents {
  public:
   Antecedents(const program::Program& program, const eval::ConstantValues& constants, bool use_caches,
               std::shared_ptr<eval::FormulaCosts> costs = nullptr);
 
+  [[nodiscard]] const InvariantPremises& premises() const { return premises_; }
   // The invariants that have an antecedent.
   [[nodiscard]] const InvariantSet& examined() const { return examined_; }
   // Those of `asked` that say something of this state. Requires: `examined` has all of them.
@@ -49,11 +50,11 @@ class Antecedents {
  private:
   void SetLeft(const InvariantSet& left);
 
+  InvariantPremises premises_;
   std::unique_ptr<eval::Evaluator> evaluator_;  // null: no invariant has an antecedent
-  std::vector<resolve::ExprId> emptied_;        // by invariant; invalid: it says something in every state
   InvariantSet examined_;
   InvariantSet left_;                       // invariants that say nothing of `known_`
-  std::vector<resolve::ExprId> questions_;  // .. emptied
+  std::vector<resolve::ExprId> questions_;  // their entries of InvariantPremises::unmet
   eval::State known_;
 };
 

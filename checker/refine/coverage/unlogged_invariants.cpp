@@ -98,14 +98,14 @@ std::vector<std::string> FindUnloggedInvariants(const program::Program& program,
                                                 std::span<const eval::State> starts,
                                                 const std::vector<std::string>& invariants) {
   if (invariants.empty() || unlogged_actions.empty() || program::HasEffects(program)) return {};
-  const EmptiedInvariants emptied = EmptyInvariants(program);
-  program::ExprEditor editor(*emptied.program);
+  const InvariantPremises all = FindPremises(program);
+  program::ExprEditor editor(*all.program);
   std::vector<std::pair<std::string, resolve::ExprId>> premises;
   const std::vector<ExaminedInvariant> examined = ExaminedInvariants(program);
   for (std::size_t i = 0; i < examined.size(); ++i) {
     const std::string& name = examined[i].name;
-    if (emptied.formulas[i].is_valid() && std::ranges::count(invariants, name) > 0)
-      premises.emplace_back(name, editor.Add(resolve::Builtin::kNot, {emptied.formulas[i]}, {}));
+    if (all.unmet[i].is_valid() && std::ranges::count(invariants, name) > 0)
+      premises.emplace_back(name, editor.Add(resolve::Builtin::kNot, {all.unmet[i]}, {}));
   }
   VariableRanges by_all(editor.program(), constants, starts);
   VariableRanges by_logged(WithoutActions(*editor.program(), unlogged_actions), constants, starts);

@@ -4,6 +4,7 @@
 #include <functional>
 #include <utility>
 
+#include "checker/refine/coverage/formula_conditions.h"
 #include "trace/value/audit_cap.h"
 #include "trace/value/doubt_kind.h"
 
@@ -14,14 +15,16 @@ observe::BadInput NothingObservedError(const std::string& spec) {
           "at least one action name or update", ""};
 }
 
-void DoubtUnexaminedInvariants(const program::Program& program, CheckResult& result) {
+void DoubtUnexaminedInvariants(const InvariantPremises& premises, CheckResult& result) {
   constexpr trace::AuditCap kCap{InvariantSet().size(), "invariants", "further ones were not tested for vacuity"};
-  if (ExaminedInvariants(program).size() <= kCap.max) return;
-  const std::vector<resolve::ExprId> emptied = EmptyInvariants(program).formulas;
-  if (std::none_of(emptied.begin() + kCap.max, emptied.end(), std::mem_fn(&resolve::ExprId::is_valid))) return;
-  trace::Doubt doubt = kCap.DoubtAt({});
-  doubt.cure = "divide the invariants among several model files";
-  result.AddDoubt(std::move(doubt));
+  const auto raise = [&](const trace::AuditCap& cap) {
+    result.AddDoubt(cap.DoubtAt({}).WithCure("divide the invariants among several model files"));
+  };
+  if (!premises.is_complete) raise(ConditionFinder::kPartsCap);
+  const std::vector<resolve::ExprId>& unmet = premises.unmet;
+  if (unmet.size() > kCap.max &&
+      std::any_of(unmet.begin() + kCap.max, unmet.end(), std::mem_fn(&resolve::ExprId::is_valid)))
+    raise(kCap);
 }
 
 VacuityTracker::VacuityTracker(Stepper& stepper) : stepper_(stepper), program_(stepper.program()) {
@@ -109,7 +112,8 @@ void VacuityTracker::Report(CheckResult& report) const {
   }
   if (report.event_count == 0 || !has_seen_state_) return;
   for (const std::size_t i : PositionsOf(untested_)) report.vacuity.trivial_invariants.push_back(invariants_[i].name);
-  if (stepper_.budget().is_vacuity_wanted) DoubtUnexaminedInvariants(program_, report);
+  if (stepper_.budget().is_vacuity_wanted && stepper_.antecedents() != nullptr)
+    DoubtUnexaminedInvariants(stepper_.antecedents()->premises(), report);
 }
 
 void VacuityTracker::Save(Checkpoint& checkpoint) const {

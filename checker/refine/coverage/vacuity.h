@@ -22,8 +22,8 @@ namespace kelpie::refine {
 // The error for a whole trace after which `VacuityTracker::has_observed` is false.
 [[nodiscard]] observe::BadInput NothingObservedError(const std::string& spec);
 
-// Raises a doubt if an invariant with a premise lies beyond those that an InvariantSet holds.
-void DoubtUnexaminedInvariants(const program::Program& program, CheckResult& result);
+// Raises a doubt if the search for premises has reached its cap, or has found one beyond what an InvariantSet holds.
+void DoubtUnexaminedInvariants(const InvariantPremises& premises, CheckResult& result);
 
 class VacuityTracker {
  public:

@@ -6,7 +6,7 @@
 
 #include "checker/program/expr_editor.h"
 
-namespace kelpie::driver {
+namespace kelpie::refine {
 
 // The formula implies its upper bound, and its lower bound implies the formula.
 // Requires: the values of the formula's free names do not depend on the state.
@@ -16,4 +16,4 @@ namespace kelpie::driver {
 // Whether the sets of a binder, or the arguments of an application, are constant.
 [[nodiscard]] bool BindsConstants(const program::ExprEditor& editor, const resolve::Expr& e);
 
-}  // namespace kelpie::driver
+}  // namespace kelpie::refine

@@ -1,11 +1,11 @@
-#include "checker/driver/model/truth_bounds.h"
+#include "checker/refine/coverage/truth_bounds.h"
 
 #include <algorithm>
 #include <map>
 
 #include "tla/resolve/expr_parts.h"
 
-namespace kelpie::driver {
+namespace kelpie::refine {
 
 using resolve::Builtin;
 using resolve::Expr;
@@ -79,4 +79,4 @@ ExprId TruthBound(program::ExprEditor& editor, const tla::SourceMap& sources, Ex
   return BoundGiven(editor, sources, formula, is_upper, {});
 }
 
-}  // namespace kelpie::driver
+}  // namespace kelpie::refine
