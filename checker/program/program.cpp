@@ -3,7 +3,7 @@
 #include <algorithm>
 
 #include "checker/program/action_names.h"
-#include "checker/program/assumed_spec.h"
+#include "checker/program/property_parts.h"
 #include "checker/program/spec_for_model.h"
 
 namespace kelpie::program {
@@ -109,31 +109,25 @@ void SplitSpecification(Program& program, ExprId id, tla::Diagnostics& diagnosti
   }
 }
 
-// Sorts one PROPERTY into what can be decided state by state, step by step, or neither.
-void SortProperty(Program& program, DefinitionId property, ExprId id, tla::Diagnostics& diagnostics) {
+void AddProperty(Program& program, DefinitionId property, tla::Diagnostics& diagnostics) {
+  using Kind = PropertyPart::Kind;
   const std::string& name = program.spec->definition(property).name;
-  const Expr& e = program.expr(id);
-  if (e.kind == ExprKind::kAnd && e.level == Level::kTemporal) {
-    for (const ExprId operand : e.operands) SortProperty(program, property, operand, diagnostics);
-  } else if (e.kind == ExprKind::kApply && e.operands.empty() && e.level == Level::kTemporal) {
-    SortProperty(program, property, program.Body(e.definition), diagnostics);
-  } else if (AssumesSpecification(program, e, false)) {
-    SortProperty(program, property, e.operands[1], diagnostics);
-  } else if (IsBoxedAction(program, e)) {
-    const Expr& square = program.expr(e.operands[0]);
-    program.action_properties.push_back({name, square.operands[0], square.operands[1]});
-  } else if (e.kind == ExprKind::kAlways && program.expr(e.operands[0]).level <= Level::kState) {
-    program.invariants.push_back({name, property, e.operands[0]});  // as for TLC, which reports it as one
-  } else if (e.level <= Level::kState) {
-    program.initial_properties.push_back(name);
-    program.initial_property_exprs.push_back(id);
-  } else if (e.level == Level::kAction) {
-    // Of a behavior it would mean the first step alone, which nobody wants to know.
-    diagnostics.Add(tla::DiagnosticKind::kLevel, e.span,
-                    {.found = "the property `" + name + "` is about one step, not about behaviors",
-                     .expected = "write [][A]_v, which is about every step that changes v"});
-  } else {
-    program.liveness.push_back({name, id});
+  for (const auto& [kind, id] : SplitProperty(program, program.Body(property))) {
+    const Expr& e = program.expr(id);
+    switch (kind) {
+      case Kind::kEachStep: program.action_properties.push_back({name, e.operands[0], e.operands[1]}); break;
+      case Kind::kEachState: program.invariants.push_back({name, property, id}); break;  // TLC reports it as one
+      case Kind::kTemporal: program.liveness.push_back({name, id}); break;
+      case Kind::kFirstState:
+        program.initial_properties.push_back(name);
+        program.initial_property_exprs.push_back(id);
+        break;
+      case Kind::kFirstStep:
+        // Of a behavior it would mean the first step alone, which nobody wants to know.
+        diagnostics.Add(tla::DiagnosticKind::kLevel, e.span,
+                        {.found = "the property `" + name + "` is about one step, not about behaviors",
+                         .expected = "write [][A]_v, which is about every step that changes v"});
+    }
   }
 }
 
@@ -189,9 +183,7 @@ std::shared_ptr<const Program> BuildProgram(std::shared_ptr<const resolve::Resol
   for (const DefinitionId id : program->model->invariants) {
     program->invariants.push_back({program->spec->definition(id).name, id, program->Body(id)});
   }
-  for (const DefinitionId id : program->model->properties) {
-    SortProperty(*program, id, program->Body(id), diagnostics);
-  }
+  for (const DefinitionId id : program->model->properties) AddProperty(*program, id, diagnostics);
   program->constraints = program->model->constraints;
   program->action_constraints = program->model->action_constraints;
   // Without variables there is no behavior, only assumptions to evaluate.

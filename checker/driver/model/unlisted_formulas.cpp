@@ -6,6 +6,7 @@
 #include "checker/program/expr_editor.h"
 #include "checker/program/expr_facts.h"
 #include "checker/program/formula_parts.h"
+#include "checker/program/property_parts.h"
 #include "tla/resolve/expr_parts.h"
 #include "trace/value/doubt_kind.h"
 
@@ -52,13 +53,10 @@ bool IsStepPredicate(const program::Program& program, ExprId formula) {
   return !Reaches(program, formula, may_assign, program::HasConjuncts);
 }
 
-// The conjuncts of a property, with P in place of []P. A specification and a fairness condition have none.
-std::vector<ExprId> PropertyParts(const program::Program& program, ExprId property, bool with_liveness) {
+// The parts of a property that the model file does not check. A specification and a fairness condition have none.
+std::vector<ExprId> UncheckedParts(const program::Program& program, ExprId property, bool with_liveness) {
+  using Kind = program::PropertyPart::Kind;
   const auto is_temporal = [](const Expr& e) { return e.level == Level::kTemporal; };
-  const auto is_list = [](const Expr& e) {
-    return e.level == Level::kTemporal &&
-           (e.kind == ExprKind::kAnd || (e.kind == ExprKind::kApply && e.operands.empty()));
-  };
   const auto is_fairness = [](const Expr& e) {
     return e.kind == ExprKind::kWeakFairness || e.kind == ExprKind::kStrongFairness;
   };
@@ -66,13 +64,11 @@ std::vector<ExprId> PropertyParts(const program::Program& program, ExprId proper
     return e.kind == ExprKind::kEventually || e.kind == ExprKind::kLeadsTo;
   };
   std::vector<ExprId> parts;
-  for (const ExprId id : ReachedExprs(program, {property}, is_list)) {
-    const Expr& e = program.expr(id);
-    if (is_list(e)) continue;
-    if (!is_temporal(e) || Reaches(program, id, is_fairness, is_temporal)) return {};
-    if (e.kind == ExprKind::kAlways && !is_temporal(program.expr(e.operands[0]))) {
-      if (std::ranges::count(program.model->invariants, program.expr(e.operands[0]).definition) == 0)
-        parts.push_back(e.operands[0]);
+  for (const auto& [kind, id] : SplitProperty(program, property)) {
+    if (kind == Kind::kFirstState || kind == Kind::kFirstStep || Reaches(program, id, is_fairness, is_temporal))
+      return {};
+    if (kind != Kind::kTemporal) {
+      if (std::ranges::count(program.model->invariants, program.expr(id).definition) == 0) parts.push_back(id);
     } else if (!program.model->symmetry && !program.model->view &&
                std::ranges::count(program.liveness, id, &program::LivenessProperty::expr) == 0 &&
                (with_liveness || !Reaches(program, id, is_liveness, is_temporal))) {
@@ -91,7 +87,7 @@ std::vector<UnlistedFormula> ListTheorems(const program::Program& program) {
     const Expr& conclusion = program.expr(e.operands[1]);
     if (conclusion.level == Level::kTemporal) {
       const bool is_of_model = program.model->specification == program.expr(e.operands[0]).definition;
-      theorems.push_back({"", e.span, PropertyParts(program, e.operands[1], is_of_model)});
+      theorems.push_back({"", e.span, UncheckedParts(program, e.operands[1], is_of_model)});
     } else if (conclusion.kind == ExprKind::kPrime &&
                std::ranges::count(program.model->invariants, program.expr(conclusion.operands[0]).definition) == 0) {
       theorems.push_back({"", e.span, {id}});
@@ -121,7 +117,7 @@ std::vector<UnlistedFormula> ListUnlistedFormulas(const program::Program& progra
     unlisted.push_back({name + (is_constraint ? " (a CONSTRAINT only leaves states out)" : ""), formula.name_span, {}});
     if (program.overrides.contains(id.index) || (is_constraint && LimitsNumber(program, formula.body))) continue;
     unlisted.back().parts = formula.level == Level::kTemporal
-                                ? PropertyParts(program, formula.body, !program.fairness.empty())
+                                ? UncheckedParts(program, formula.body, !program.fairness.empty())
                                 : std::vector{formula.body};
   }
   return unlisted;
