@@ -2,13 +2,13 @@
 
 #include <algorithm>
 #include <bit>
-#include <map>
 #include <optional>
 #include <utility>
 
 #include "checker/entities/entity_starts.h"
 #include "checker/entities/time/late_lines.h"
 #include "checker/refine/event_stepper.h"
+#include "checker/refine/order/cut_search.h"
 #include "checker/value/value_order.h"
 
 namespace kelpie::entities {
@@ -17,9 +17,10 @@ namespace {
 
 constexpr std::size_t kWindow = 64;  // lines
 
-class EntityOrderSearch {
+// The steps of the search: which line may come next after a cut, and what it does.
+class EntityOrders {
  public:
-  EntityOrderSearch(EntitySide& side, const std::string& key, const std::vector<EntityLine>& lines)
+  EntityOrders(EntitySide& side, const std::string& key, const std::vector<EntityLine>& lines)
       : side_(side), steps_(*side.stepper()), lines_(lines) {
     const LineOrder& order = side.setup().order;
     LineTimes distant;
@@ -39,28 +40,16 @@ class EntityOrderSearch {
   }
 
   Orders Run(const refine::Frontier& start, const Segment& segment) {
-    const std::size_t nodes_max = 20'000 + 16 * lines_.size();
-    const std::uint64_t earlier_count = segment.earlier_count;
     const EntityLine* const first = segment.origin.kind == Origin::Kind::kEntityStart ? FindFirstRead(lines_) : nullptr;
-    for (const refine::Candidate& candidate : start) nodes_.push_back({.candidate = candidate, .clock_line = first});
-    std::size_t layer = 0;
-    std::size_t depth = 0;
-    for (; depth < lines_.size(); ++depth) {
-      const std::size_t end = nodes_.size();
-      by_cut_.clear();
-      for (std::size_t node = layer; node < end; ++node) {
-        // Beyond the limit, the first successors may still explain the lines.
-        if (nodes_.size() > nodes_max && nodes_.size() > end) is_complete_ = false;
-        if (nodes_.size() <= nodes_max || nodes_.size() == end) Expand(node, earlier_count + depth + 1);
-      }
-      if (nodes_.size() == end) break;
-      layer = end;
-    }
+    for (const refine::Candidate& candidate : start) search_.Add({.candidate = candidate, .clock_line = first});
+    const auto expand = [&](std::size_t node) { Expand(node, segment.earlier_count + search_.depth() + 1); };
+    if (!search_.Run(20'000 + 16 * lines_.size(), expand)) is_complete_ = false;
+    std::size_t layer = search_.last_layer();
     const auto shown = std::ranges::max_element(nodes_.begin() + static_cast<std::ptrdiff_t>(layer), nodes_.end(), {},
                                                 [](const Node& one) { return FirstViolationOf(one.candidate); });
     Orders found{.order = OrderTo(static_cast<std::size_t>(shown - nodes_.begin())),
                  .is_complete = is_complete_ && steps_.incomplete() == nullptr && !steps_.error()};
-    if (depth < lines_.size() || layer == nodes_.size()) return found;
+    if (search_.depth() < lines_.size()) return found;
     for (; layer < nodes_.size(); ++layer) found.frontier.push_back(std::move(nodes_[layer].candidate));
     return found;
   }
@@ -70,7 +59,7 @@ class EntityOrderSearch {
   struct Cut {
     std::size_t first = 0;
     std::uint64_t later = 0;
-    bool operator<(const Cut& other) const { return std::pair(first, later) < std::pair(other.first, other.later); }
+    bool operator==(const Cut&) const = default;
 
     [[nodiscard]] bool Has(std::size_t line) const {
       return line < first || (line - first < kWindow && ((later >> (line - first)) & 1U) != 0);
@@ -88,6 +77,16 @@ class EntityOrderSearch {
     std::size_t line = 0;  // that led here
     // The tick or the line of EntityStart that has set the clock. Null: a step of the entity has followed it.
     const EntityLine* clock_line = nullptr;
+
+    [[nodiscard]] std::uint64_t Hash() const {
+      return eval::MixHash(eval::MixHash(eval::HashState(candidate.state), cut.first), cut.later);
+    }
+    [[nodiscard]] bool IsSame(const Node& other) const {
+      return cut == other.cut && clock_line == other.clock_line &&
+             eval::SameState(candidate.state, other.candidate.state) &&
+             liveness::IsSame(candidate.owed, other.candidate.owed);
+    }
+    [[nodiscard]] bool IsPreferredTo(const Node& same) const { return refine::IsPreferred(candidate, same.candidate); }
   };
 
   [[nodiscard]] bool IsNodelessTick(std::size_t line) const { return entities::IsNodelessTick(side_, lines_[line]); }
@@ -129,23 +128,8 @@ class EntityOrderSearch {
       const EntityLine* const tick = observe::TimeOfTick(lines_[line].event) ? &lines_[line] : nullptr;
       refine::Frontier next = {nodes_[node].candidate};
       steps_.Advance(next, *observation, side_.Where(lines_[line], number));
-      for (refine::Candidate& candidate : next) Add({cut.With(line), std::move(candidate), node, line, tick});
+      for (refine::Candidate& candidate : next) search_.Add({cut.With(line), std::move(candidate), node, line, tick});
     }
-  }
-
-  void Add(Node node) {
-    std::vector<std::size_t>& known = by_cut_[{node.cut, eval::HashState(node.candidate.state)}];
-    const auto is_equal = [&](std::size_t other) {
-      return nodes_[other].clock_line == node.clock_line &&
-             eval::SameState(nodes_[other].candidate.state, node.candidate.state) &&
-             liveness::IsSame(nodes_[other].candidate.owed, node.candidate.owed);
-    };
-    if (const auto equal = std::ranges::find_if(known, is_equal); equal != known.end()) {
-      if (refine::IsPreferred(node.candidate, nodes_[*equal].candidate)) nodes_[*equal] = std::move(node);
-      return;
-    }
-    known.push_back(nodes_.size());
-    nodes_.push_back(std::move(node));
   }
 
   // The lines that lead to the node, and then the others as they were read.
@@ -172,8 +156,8 @@ class EntityOrderSearch {
   std::vector<std::optional<std::int64_t>> times_;                 // as EntityTick reads them
   // Where the nodes are concurrent, for each step: the latest time of the later steps that may precede it.
   std::vector<std::optional<std::int64_t>> latest_times_;
-  std::vector<Node> nodes_;                                                   // layer after layer
-  std::map<std::pair<Cut, std::uint64_t>, std::vector<std::size_t>> by_cut_;  // and by the hash of the state
+  refine::CutSearch<Node> search_;
+  std::vector<Node>& nodes_ = search_.nodes();
   bool is_complete_ = true;
 };
 
@@ -181,7 +165,7 @@ class EntityOrderSearch {
 
 Orders SearchEntityOrders(EntitySide& side, const std::string& key, const std::vector<EntityLine>& lines,
                           const refine::Frontier& start, const Segment& segment) {
-  return EntityOrderSearch(side, key, lines).Run(start, segment);
+  return EntityOrders(side, key, lines).Run(start, segment);
 }
 
 }  // namespace kelpie::entities

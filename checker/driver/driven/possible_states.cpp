@@ -1,13 +1,13 @@
 #include "checker/driver/driven/possible_states.h"
 
 #include <algorithm>
-#include <unordered_map>
 #include <unordered_set>
 #include <utility>
 
 #include "checker/driver/driven/driven_run.h"
 #include "checker/observe/exchange.h"
 #include "checker/observe/operation_join.h"
+#include "checker/refine/order/cut_search.h"
 #include "checker/refine/rejected_input.h"
 #include "checker/refine/verdict_builder.h"
 #include "checker/value/value_order.h"
@@ -140,33 +140,31 @@ void PossibleStates::Close(const trace::Event& returned) {
   now_.calls.erase(call);
 }
 
+bool PossibleStates::Candidate::IsSame(const Candidate& other) const {
+  return applied == other.applied && eval::SameState(state, other.state);
+}
+
 void PossibleStates::ApplyCalls() {
-  std::vector<Candidate>& all = now_.candidates;
-  std::unordered_map<std::uint64_t, std::vector<std::size_t>> by_hash;
-  const auto add = [&](Candidate added) {
-    std::vector<std::size_t>& alike = by_hash[eval::HashState(added.state)];
-    const auto is_same = [&](std::size_t i) {
-      return all[i].applied == added.applied && eval::SameState(all[i].state, added.state);
-    };
-    if (std::ranges::any_of(alike, is_same)) return;
-    alike.push_back(all.size());
-    all.push_back(std::move(added));
-  };
-  for (Candidate& candidate : std::exchange(all, {})) add(std::move(candidate));
+  refine::CutSearch<Candidate> search;
+  for (Candidate& candidate : std::exchange(now_.candidates, {})) search.Add(std::move(candidate));
+  std::vector<Candidate>& all = search.nodes();
   const std::uint64_t count_max = stepper_.budget().frontier_max;
-  for (std::size_t i = 0; i < all.size() && all.size() <= count_max; ++i) {
+  search.Run(count_max, [&](std::size_t from) {
+    if (all.size() > count_max) return;  // some of the states are of no use
     for (const auto& [operation, call] : now_.calls) {
-      if (!call.effect || all[i].applied.contains(operation)) continue;
-      std::set<std::string> applied = all[i].applied;
+      if (!call.effect || all[from].applied.contains(operation)) continue;
+      std::set<std::string> applied = all[from].applied;
       applied.insert(operation);
-      for (refine::Candidate& next : steps_.After(all[i].state, *call.effect, where_)) {
-        if (!call.refused || !IsEnabled(next.state, *call.refused)) add({std::move(next.state), applied});
+      for (refine::Candidate& next : steps_.After(all[from].state, *call.effect, where_)) {
+        if (!call.refused || !IsEnabled(next.state, *call.refused)) search.Add({std::move(next.state), applied});
       }
     }
+  });
+  if (all.size() <= count_max) {
+    now_.candidates = std::move(all);
+  } else {
+    now_.is_complete = false;
   }
-  if (all.size() <= count_max) return;
-  all.clear();
-  now_.is_complete = false;
 }
 
 void PossibleStates::NoteExclusion(const std::string& action, const eval::State& state, std::string remark) {

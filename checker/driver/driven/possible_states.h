@@ -11,6 +11,7 @@
 #pragma once
 
 #include <cstddef>
+#include <cstdint>
 #include <map>
 #include <optional>
 #include <set>
@@ -46,6 +47,11 @@ class PossibleStates {
   struct Candidate {
     eval::State state;
     std::set<std::string> applied;  // the operations of Progress::calls that have taken effect
+
+    // For refine::CutSearch.
+    [[nodiscard]] std::uint64_t Hash() const { return eval::HashState(state); }
+    [[nodiscard]] bool IsSame(const Candidate& other) const;
+    [[nodiscard]] bool IsPreferredTo(const Candidate& /*same*/) const { return false; }
   };
   struct Call {
     trace::Claim request;
