@@ -1,7 +1,5 @@
 #include "checker/diff/number_text.h"
 
-#include <array>
-#include <charconv>
 #include <cmath>
 
 #include "checker/report/phrases.h"
@@ -13,9 +11,7 @@ std::string NumberText(double number) {
   constexpr int kDecimalsMax = 9;
   int decimals = 0;
   while (decimals < kDecimalsMax && std::abs(number) * std::pow(10, decimals) < 100) ++decimals;
-  std::array<char, 400> digits{};
-  std::string text(digits.data(),
-                   std::to_chars(digits.begin(), digits.end(), number, std::chars_format::fixed, decimals).ptr);
+  std::string text = report::FixedText(number, decimals);
   if (decimals == 0) return text;
   text.erase(text.find_last_not_of('0') + 1);
   if (text.ends_with('.')) text.pop_back();

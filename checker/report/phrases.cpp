@@ -1,8 +1,8 @@
 #include "checker/report/phrases.h"
 
+#include <fmt/format.h>
+
 #include <algorithm>
-#include <cstdio>
-#include <functional>
 #include <set>
 
 #include "checker/refine/event_number.h"
@@ -12,7 +12,6 @@
 #include "checker/report/results.h"
 #include "checker/report/value_phrases.h"
 #include "checker/value/value_order.h"
-#include "tla/source/text.h"
 #include "trace/value/doubt_kind.h"
 #include "trace/value/printable.h"
 #include "trace/value/text.h"
@@ -49,27 +48,11 @@ std::string Shorten(std::string_view text, std::size_t length_max) {
   return trace::PrintableLine(ShortenLines(text, length_max));
 }
 
-std::string Pad(std::string text, std::size_t width) {
-  const auto length =
-      static_cast<std::size_t>(std::count_if(text.begin(), text.end(), std::not_fn(tla::IsContinuation)));
-  if (length < width) text.append(width - length, ' ');
-  return text;
-}
+std::string Pad(std::string_view text, std::size_t width) { return fmt::format("{:<{}}", text, width); }
 
-std::string PadLeft(std::string text, std::size_t size_bytes, char fill) {
-  if (text.size() < size_bytes) text.insert(0, size_bytes - text.size(), fill);
-  return text;
-}
+std::string PadLeft(std::string_view text, std::size_t width) { return fmt::format("{:>{}}", text, width); }
 
-std::string Counted(std::uint64_t count, std::string_view noun) {
-  return std::to_string(count) + " " + std::string(noun) + (count == 1 ? "" : "s");
-}
-
-std::string FixedText(double number, int decimal_count) {
-  char buffer[32];
-  std::snprintf(buffer, sizeof buffer, "%.*f", decimal_count, number);
-  return buffer;
-}
+std::string FixedText(double number, int decimal_count) { return fmt::format("{:.{}f}", number, decimal_count); }
 
 std::string Seconds(double seconds) {
   return seconds < 1 ? FixedText(seconds * 1000, 0) + " ms" : FixedText(seconds, 1) + " s";

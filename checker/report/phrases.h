@@ -7,10 +7,13 @@
 
 #include "checker/refine/verdict.h"
 #include "tla/source/source.h"
+#include "trace/value/text.h"
 
 namespace kelpie::report {
 
 struct CheckCase;  // results.h
+
+using trace::Counted;
 
 // "file.tla:12", without folders; empty for an unknown place.
 [[nodiscard]] std::string PlaceText(const tla::SourceMap& sources, const tla::Span& span);
@@ -20,10 +23,9 @@ struct CheckCase;  // results.h
 [[nodiscard]] std::string ShortenLines(std::string_view text, std::size_t length_max);
 // The same as one line: control characters are then written as escapes.
 [[nodiscard]] std::string Shorten(std::string_view text, std::size_t length_max);
-[[nodiscard]] std::string Pad(std::string text, std::size_t width);
-[[nodiscard]] std::string PadLeft(std::string text, std::size_t size_bytes, char fill = ' ');
-// "1 event", "2 events".
-[[nodiscard]] std::string Counted(std::uint64_t count, std::string_view noun);
+// With blanks after or before the text, to fill `width` columns of a terminal.
+[[nodiscard]] std::string Pad(std::string_view text, std::size_t width);
+[[nodiscard]] std::string PadLeft(std::string_view text, std::size_t width);
 // "1.50" for 1.5 and two decimals.
 [[nodiscard]] std::string FixedText(double number, int decimal_count);
 // "12 ms", "3.4 s".
