@@ -91,7 +91,7 @@ class Conjuncts(EvidenceTest):
         doubled = "P0(k) == n # k\n" + "".join(f"P{i + 1}(k) == P{i}(k) /\\ P{i}(k)\n" for i in range(13))
         self.write(log("up", "jump"))
         for declarations in "", KEYED:
-            for name, codes in ("P3", []), ("P13", ["audit-cap"]):
+            for name, codes in ("P3", []), ("P13", ["advice-cap"]):
                 self.prepare(f"{doubled}Inv == {name}(7)", declarations)
                 doubts = self.check_json(2 if codes else 0, *CHECK, "--strict")["doubts"]
                 self.assertEqual([doubt["code"] for doubt in doubts], codes)
@@ -117,7 +117,7 @@ class Conjuncts(EvidenceTest):
         definitions = "".join(f"{name} == n >= 0\n" for name in names)
         self.write(log("jump", "up"))
         for declarations in "", KEYED:
-            for last, codes in ("TypeOK", []), ("Low", ["audit-cap"]):
+            for last, codes in ("TypeOK", []), ("Low", ["advice-cap"]):
                 self.prepare(definitions, declarations, f"INVARIANTS {' '.join(names)} {last}")
                 doubts = self.check_json(2 if codes else 0, *CHECK, "--strict")["doubts"]
                 self.assertEqual([doubt["code"] for doubt in doubts], codes)

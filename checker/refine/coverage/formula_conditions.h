@@ -30,7 +30,8 @@ class ConditionFinder {
  public:
   using Conditions = std::vector<FormulaCondition>;
   // The parts of a definition count once for each application.
-  static constexpr trace::AuditCap kPartsCap{20'000, "parts of formulas", "further ones were not tested for vacuity"};
+  static constexpr trace::AuditCap kPartsCap{20'000, "parts of formulas", "further ones were not tested for vacuity",
+                                             trace::DoubtKind::kAdviceCap};
 
   // Finds every condition of every part. Only all states of a model can be expected to meet them all.
   ConditionFinder(const program::Program& program, const tla::SourceMap& sources);

@@ -16,7 +16,8 @@ observe::BadInput NothingObservedError(const std::string& spec) {
 }
 
 void DoubtUnexaminedInvariants(const InvariantPremises& premises, CheckResult& result) {
-  constexpr trace::AuditCap kCap{InvariantSet().size(), "invariants", "further ones were not tested for vacuity"};
+  constexpr trace::AuditCap kCap{InvariantSet().size(), "invariants", "further ones were not tested for vacuity",
+                                 trace::DoubtKind::kAdviceCap};
   const auto raise = [&](const trace::AuditCap& cap) {
     result.AddDoubt(cap.DoubtAt({}).WithCure("divide the invariants among several model files"));
   };
