@@ -46,7 +46,7 @@ endif()
 
 kelpie_room(trace/io
   SOURCES destination.cpp temporary_path.cpp output_file.cpp output_folder.cpp file_content.cpp output_plan.cpp
-          program.cpp
+          process.cpp process_guard.cpp program.cpp
   DEPENDS trace/file trace/value
   LINKS Threads::Threads)
 

@@ -8,7 +8,7 @@
 
 #include "checker/eval/reading_order.h"
 #include "checker/load/shared_specs.h"
-#include "checker/os/system_calls.h"
+#include "checker/os/program_path.h"
 #include "checker/program/action_names.h"
 #include "checker/program/safety_parts.h"
 

@@ -12,8 +12,6 @@
 
 #include "checker/base/assert.h"
 #include "checker/os/interrupt.h"
-#include "checker/os/process.h"
-#include "checker/os/system_calls.h"
 
 namespace kelpie::os {
 
@@ -44,18 +42,17 @@ class Deadline {
 
 std::string Dialog::Start() {
   KELPIE_ASSERT(!is_running(), "a dialog has one program at a time");
-  std::array<std::array<int, 2>, 3> pipes = {{{-1, -1}, {-1, -1}, {-1, -1}}};
-  const bool has_pipes = std::ranges::all_of(pipes, OpenPipe);
-  const int reason = !has_pipes ? errno
-                                : guard_.Start(options_.command, MergedEnvironment(options_.variables), options_.folder,
-                                               {pipes[0][0], pipes[1][1], pipes[2][1]});
-  CloseDescriptor(pipes[1][1]);
-  CloseDescriptor(pipes[2][1]);
-  input_reader_ = pipes[0][0];
-  input_ = pipes[0][1];
-  output_ = pipes[1][0];
-  errors_ = pipes[2][0];
-  ::fcntl(input_, F_SETFL, O_NONBLOCK);
+  const bool has_pipes = input_.Open() && output_.Open() && errors_.Open();
+  const int reason = !has_pipes
+                         ? errno
+                         : process_.Start({.command = options_.command,
+                                           .variables = options_.variables,
+                                           .streams = {input_.reader.get(), output_.writer.get(), errors_.writer.get()},
+                                           .tie = trace::io::Launch::Tie::kGuarded,
+                                           .folder = options_.folder});
+  output_.writer.Close();
+  errors_.writer.Close();
+  ::fcntl(input_.writer.get(), F_SETFL, O_NONBLOCK);
   unsent_.clear();
   received_.clear();
   exit_.clear();
@@ -72,19 +69,13 @@ void Dialog::Send(std::string_view line) {
 }
 
 void Dialog::Flush() {
-  const ssize_t size = ::write(input_, unsent_.data(), unsent_.size());
+  const ssize_t size = ::write(input_.writer.get(), unsent_.data(), unsent_.size());
   if (size > 0) unsent_.erase(0, static_cast<std::size_t>(size));
-}
-
-void Dialog::Read(int& descriptor, std::string& text) {
-  const ssize_t size = ::read(descriptor, buffer_.data(), buffer_.size());
-  if (size > 0) text.append(buffer_.data(), static_cast<std::size_t>(size));
-  if (size == 0 || (size < 0 && errno != EINTR)) CloseDescriptor(descriptor);
 }
 
 void Dialog::ReadErrors() {
   const std::size_t known = error_line_.size();
-  Read(errors_, error_line_);
+  errors_.ReadInto(error_line_);
   const std::size_t last_break = std::string_view(error_line_).substr(known).rfind('\n');
   std::size_t size = last_break == std::string::npos ? 0 : known + last_break + 1;
   if (error_line_.size() > std::min(kErrorLineBytesMax + size, options_.log_bytes_max)) size = error_line_.size();
@@ -111,14 +102,14 @@ std::string Dialog::latest_log() const {
 }
 
 bool Dialog::Poll(int wait_ms) {
-  std::array<pollfd, 4> watched = {{{errors_, POLLIN, 0},
-                                    {received_.size() > options_.line_bytes_max ? -1 : output_, POLLIN, 0},
-                                    {exit_.empty() ? guard_.exit_descriptor() : -1, POLLIN, 0},
-                                    {unsent_.empty() ? -1 : input_, POLLOUT, 0}}};
+  std::array<pollfd, 4> watched = {{{errors_.reader.get(), POLLIN, 0},
+                                    {received_.size() > options_.line_bytes_max ? -1 : output_.reader.get(), POLLIN, 0},
+                                    {exit_.empty() ? process_.end_descriptor() : -1, POLLIN, 0},
+                                    {unsent_.empty() ? -1 : input_.writer.get(), POLLOUT, 0}}};
   if (::poll(watched.data(), watched.size(), wait_ms) <= 0) return false;
   if (watched[0].revents != 0) ReadErrors();
-  if (watched[1].revents != 0) Read(output_, received_);
-  if (watched[2].revents != 0) exit_ = guard_.ReadExit();
+  if (watched[1].revents != 0) output_.ReadInto(received_);
+  if (watched[2].revents != 0) exit_ = process_.Wait().Text();
   if (watched[3].revents != 0) Flush();
   return true;
 }
@@ -150,7 +141,7 @@ Dialog::Reply Dialog::Receive(double seconds, std::string& line) {
       ++line_number_;
       return Reply::kTooLong;
     }
-    if (!exit_.empty() || output_ < 0) {
+    if (!exit_.empty() || !output_.is_readable()) {
       if (++drain_count > kDrainReadsMax || !Poll(0)) return Reply::kEnded;
       continue;
     }
@@ -163,21 +154,21 @@ Dialog::Reply Dialog::Receive(double seconds, std::string& line) {
 }
 
 void Dialog::CloseInput() {
-  CloseDescriptor(input_);
+  input_.writer.Close();
   unsent_.clear();
 }
 
 void Dialog::Stop(double seconds) {
   if (!is_running()) return;
   CloseInput();
-  CloseDescriptor(input_reader_);
+  input_.reader.Close();
   const Deadline deadline(seconds);
   for (int wait_ms = 0; exit_.empty() && (wait_ms = deadline.NextWaitMs()) > 0;) Poll(wait_ms);
-  guard_.End();
+  process_.End();
   for (int i = 0; i < kDrainReadsMax && Poll(0); ++i) {
   }
-  CloseDescriptor(output_);
-  CloseDescriptor(errors_);
+  output_.reader.Close();
+  errors_.reader.Close();
   // The log gets all but the first reply that nobody has taken.
   std::string first;
   const bool has_reply = TakeLine(first);

@@ -6,7 +6,7 @@
 //   if (dialog.Receive(10, line) == Dialog::Reply::kLine) ...
 //
 // Lines that do not begin with `{` go to the log, like standard error. No process of the program outlives the object
-// (process_guard.h). Memory: twice the limits of a line and of the log. Threads: one object, one thread.
+// (trace/io/process_guard.h). Memory: twice the limits of a line and of the log. Threads: one object, one thread.
 #pragma once
 
 #include <cstddef>
@@ -16,7 +16,7 @@
 #include <utility>
 #include <vector>
 
-#include "checker/os/process_guard.h"
+#include "trace/io/process.h"
 
 namespace kelpie::os {
 
@@ -51,8 +51,8 @@ class Dialog {
   // written meanwhile can still be taken.
   void Stop(double seconds);
 
-  [[nodiscard]] bool is_running() const { return input_reader_ >= 0; }
-  // How the program ended, as ProcessGuard::ReadExit says it. Empty: it has not ended by itself.
+  [[nodiscard]] bool is_running() const { return input_.is_readable(); }
+  // How the program ended, as ProcessEnd::Text says it. Empty: it has not ended by itself.
   [[nodiscard]] const std::string& exit() const { return exit_; }
   // The number of the last line taken, among all lines of standard output since Start.
   [[nodiscard]] std::uint64_t line_number() const { return line_number_; }
@@ -64,16 +64,14 @@ class Dialog {
   // Waits for output or for the program's end, and reads it. False: nothing has happened.
   bool Poll(int wait_ms);
   void Flush();
-  void Read(int& descriptor, std::string& text);
   void ReadErrors();
   void TrimLog();
 
   DialogOptions options_;
-  ProcessGuard guard_;
-  int input_ = -1;
-  int input_reader_ = -1;  // kept open, so that a write never raises SIGPIPE
-  int output_ = -1;
-  int errors_ = -1;
+  trace::io::Process process_;
+  trace::io::Pipe input_;  // its reader is kept open, so that a write never raises SIGPIPE
+  trace::io::Pipe output_;
+  trace::io::Pipe errors_;
   std::string unsent_;
   std::string received_;
   std::size_t searched_ = 0;  // bytes of `received_` without a line break
@@ -83,7 +81,6 @@ class Dialog {
   std::string error_line_;  // the unfinished line of standard error, which follows the log
   std::uint64_t dropped_bytes_ = 0;
   std::uint64_t earlier_bytes_ = 0;  // of the log before Start, dropped or not
-  std::vector<char> buffer_ = std::vector<char>(std::size_t{1} << 16U);
 };
 
 }  // namespace kelpie::os

@@ -3,9 +3,13 @@
 #include <filesystem>
 #include <fstream>
 
+#include "trace/io/process.h"
+
 namespace kelpie::os {
 
 namespace fs = std::filesystem;
+
+eval::Variables ProcessOutside::Environment() { return trace::io::OwnEnvironment(); }
 
 std::optional<std::string> ProcessOutside::Read(const std::string& path, eval::Refusal& refusal) {
   std::error_code error;

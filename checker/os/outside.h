@@ -15,7 +15,7 @@ namespace kelpie::os {
 class ProcessOutside : public eval::Outside {
  public:
   explicit ProcessOutside(OutsideOptions options) : options_(std::move(options)) {}
-  [[nodiscard]] eval::Variables Environment() override { return OwnEnvironment(); }
+  [[nodiscard]] eval::Variables Environment() override;
   [[nodiscard]] std::int64_t Seconds() override { return std::time(nullptr); }
   [[nodiscard]] std::optional<std::string> Read(const std::string& path, eval::Refusal& refusal) override;
   void Write(const std::string& path, const std::string& text, bool is_appended, eval::Refusal& refusal) override;

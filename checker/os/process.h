@@ -19,9 +19,4 @@ namespace kelpie::os {
 [[nodiscard]] eval::ProgramResult RunProcess(const std::vector<std::string>& command, const eval::Variables& added,
                                              const ProcessLimits& limits, eval::Refusal& refusal);
 
-// This process's own environment, each name once.
-[[nodiscard]] eval::Variables OwnEnvironment();
-// Those variables as NAME=VALUE, and these in place of any with the same name.
-[[nodiscard]] std::vector<std::string> MergedEnvironment(const eval::Variables& added);
-
 }  // namespace kelpie::os

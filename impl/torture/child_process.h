@@ -1,4 +1,4 @@
-// A process that this one started, and that cannot outlive it.
+// A process of a torture run, which writes to a log and cannot outlive the run.
 //
 //   ChildProcess child({"/usr/bin/sleep", "10"}, "sleep.log");
 //   child.Pause();  child.Resume();  child.Kill();
@@ -10,6 +10,8 @@
 #include <optional>
 #include <string>
 #include <vector>
+
+#include "trace/io/process.h"
 
 namespace kelpie::torture {
 
@@ -23,19 +25,16 @@ class ChildProcess {
   // process's.
   ChildProcess(const std::vector<std::string>& command, const std::string& output_path, int net = -1,
                const std::vector<std::string>& environment = {});
-  ~ChildProcess() { (void)Kill(); }
-  ChildProcess(const ChildProcess&) = delete;
-  ChildProcess& operator=(const ChildProcess&) = delete;
 
-  [[nodiscard]] int pid() const { return pid_; }
+  [[nodiscard]] int pid() const { return process_.pid(); }
 
   // Each returns whether the kernel reported that the signal had its effect.
   bool Kill();
-  bool Pause();
-  bool Resume();
+  bool Pause() { return process_.Pause(); }
+  bool Resume() { return process_.Resume(); }
 
   // Any later write of the process beyond this offset of a file fails. None: the limit is lifted.
-  bool LimitFileSize(std::optional<std::uint64_t> size_bytes);
+  bool LimitFileSize(std::optional<std::uint64_t> size_bytes) const;
   // Sends SIGTERM.
   void Terminate();
   // The exit code, or 128 plus the signal that ended the process. None: it has not ended.
@@ -43,11 +42,7 @@ class ChildProcess {
   int Wait();
 
  private:
-  // Returns the status of waitpid.
-  std::optional<int> Reap(int options);
-
-  int pid_ = 0;
-  std::optional<int> exit_;  // once it is set, the id may be another process's
+  trace::io::Process process_;
 };
 
 }  // namespace kelpie::torture

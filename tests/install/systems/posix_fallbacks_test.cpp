@@ -13,11 +13,11 @@
 
 #include "checker/explore/store/large_memory.h"
 #include "checker/os/memory_guard.h"
-#include "checker/os/process_guard.h"
+#include "checker/os/program_path.h"
 #include "checker/os/stack.h"
-#include "checker/os/system_calls.h"
 #include "checker/os/worker_pool.h"
 #include "tests/support/temp_dir.h"
+#include "trace/io/process.h"
 #include "trace/io/temporary_path.h"
 #include "trace/record/ring_files.h"
 
@@ -35,30 +35,29 @@ constexpr int kWaitMs = 60'000;
 // A shell script under a guard. Its output ends when all of its processes have ended.
 class Script {
  public:
-  Script() { EXPECT_TRUE(os::OpenPipe(output_)); }
-  Script(const Script&) = delete;
-  Script& operator=(const Script&) = delete;
-  ~Script() { close(output_[0]); }
+  Script() { EXPECT_TRUE(output_.Open()); }
 
   int Start(const std::string& text, const std::string& program = "sh") {
-    const int reason = guard_.Start({program, "-c", text}, {"PATH=/usr/bin:/bin", "WORD=given"}, "",
-                                    {output_[0], output_[1], STDERR_FILENO});
-    close(output_[1]);
+    const int reason = guard_.Start({.command = {program, "-c", text},
+                                     .variables = {{"PATH", "/usr/bin:/bin"}, {"WORD", "given"}},
+                                     .streams = {-1, output_.writer.get(), STDERR_FILENO},
+                                     .tie = trace::io::Launch::Tie::kGuarded});
+    output_.writer.Close();
     return reason;
   }
   // Empty at the end of the output.
   std::string Read() {
-    pollfd readable{output_[0], POLLIN, 0};
+    pollfd readable{output_.reader.get(), POLLIN, 0};
     if (poll(&readable, 1, kWaitMs) != 1) return "no output and no end";
-    std::string text(100, '\0');
-    text.resize(std::max<ssize_t>(read(output_[0], text.data(), text.size()), 0));
+    std::string text;
+    output_.ReadInto(text);
     return text;
   }
-  os::ProcessGuard& guard() { return guard_; }
+  trace::io::Process& guard() { return guard_; }
 
  private:
-  std::array<int, 2> output_{-1, -1};
-  os::ProcessGuard guard_;
+  trace::io::Pipe output_;
+  trace::io::Process guard_;
 };
 
 TEST(PosixProcesses, AProgramGetsItsEnvironmentAndNoOtherDescriptor) {
@@ -68,7 +67,7 @@ TEST(PosixProcesses, AProgramGetsItsEnvironmentAndNoOtherDescriptor) {
                          "echo $WORD; exit 3"),
             0);
   EXPECT_EQ(script.Read(), "given\n");
-  EXPECT_EQ(script.guard().ReadExit(), "exit code 3");
+  EXPECT_EQ(script.guard().Wait().Text(), "exit code 3");
   close(other);
 }
 
@@ -76,13 +75,13 @@ TEST(PosixProcesses, FailuresAreNamed) {
   EXPECT_EQ(Script().Start("", "./no-such-program"), ENOENT);
   Script script;
   ASSERT_EQ(script.Start("kill -KILL $$"), 0);
-  EXPECT_EQ(script.guard().ReadExit(), "signal 9 (Killed)");
+  EXPECT_EQ(script.guard().Wait().Text(), "signal 9 (Killed)");
 }
 
 TEST(PosixProcesses, AnOrphanThatIgnoresSigtermIsEnded) {
   Script script;
   ASSERT_EQ(script.Start("trap '' TERM; sleep 100 &"), 0);
-  EXPECT_EQ(script.guard().ReadExit(), "exit code 0");
+  EXPECT_EQ(script.guard().Wait().Text(), "exit code 0");
   script.guard().End();
   EXPECT_EQ(script.Read(), "");
 }
@@ -96,12 +95,9 @@ TEST(PosixProcesses, ARunningProgramIsEnded) {
 }
 
 TEST(PosixProcesses, PipesAreClosedOnExec) {
-  std::array<int, 2> ends{-1, -1};
-  ASSERT_TRUE(os::OpenPipe(ends));
-  for (const int end : ends) {
-    EXPECT_EQ(fcntl(end, F_GETFD), FD_CLOEXEC);
-    close(end);
-  }
+  trace::io::Pipe pipe;
+  ASSERT_TRUE(pipe.Open());
+  for (const int end : {pipe.reader.get(), pipe.writer.get()}) EXPECT_EQ(fcntl(end, F_GETFD), FD_CLOEXEC);
 }
 
 TEST(PosixProcesses, TheProgramFindsItselfAndItsCores) {
