@@ -45,7 +45,7 @@ if(NOT PROJECT_IS_TOP_LEVEL)
 endif()
 
 kelpie_room(trace/io
-  SOURCES destination.cpp temporary_path.cpp output_file.cpp output_folder.cpp file_content.cpp output_plan.cpp
+  SOURCES destination.cpp temporary_path.cpp output_file.cpp file_content.cpp output_plan.cpp
           process.cpp process_guard.cpp program.cpp
   DEPENDS trace/file trace/value
   LINKS Threads::Threads)

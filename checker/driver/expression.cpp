@@ -59,9 +59,7 @@ std::string OutermostModule(const report::CheckCase& c, const CheckOptions& opti
 Expression::Expression(const report::CheckCase& c, const std::string& text, std::string option,
                        const CheckOptions& options, const eval::EvalOptions* evaluation)
     : option_(std::move(option)) {
-  std::error_code ignored;
-  const auto folder = trace::io::TemporaryPath::Create(fs::temp_directory_path(ignored).string(),
-                                                       trace::io::TemporaryPath::Kind::kFolder);
+  const auto folder = trace::io::TemporaryPath::CreateScratchFolder();
   if (!folder.ok()) {
     error_ = folder.error().Render();
     return;

@@ -1,7 +1,6 @@
 #include "checker/driver/live_check.h"
 
 #include <algorithm>
-#include <filesystem>
 #include <stdexcept>
 #include <utility>
 
@@ -18,9 +17,7 @@ LiveCheck::~LiveCheck() { StopWatching(); }
 
 trace::Status LiveCheck::Open(const trace::Header& header, CheckOptions options) {
   KELPIE_ASSERT(path_.empty(), "a live check is opened once");
-  std::error_code ignored;
-  auto folder = trace::io::TemporaryPath::Create(std::filesystem::temp_directory_path(ignored).string(),
-                                                 trace::io::TemporaryPath::Kind::kFolder);
+  auto folder = trace::io::TemporaryPath::CreateScratchFolder();
   if (!folder.ok()) return folder.TakeError();
   path_ = folder_.emplace(std::move(*folder)).path() + "/events.jsonl";
   auto writer = trace::file::TraceWriter::Create(

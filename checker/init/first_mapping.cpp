@@ -110,9 +110,7 @@ tl::expected<FirstMapping, std::string> ProposeMapping(const InitOptions& option
     return tl::unexpected("`" + name + "` cannot be the name of a module\n  hint: use letters, digits and _ in the " +
                           "name of the file, as in --out Map.tla");
   }
-  std::error_code ignored;
-  const auto folder = trace::io::TemporaryPath::Create(std::filesystem::temp_directory_path(ignored).string(),
-                                                       trace::io::TemporaryPath::Kind::kFolder);
+  const auto folder = trace::io::TemporaryPath::CreateScratchFolder();
   if (!folder.ok()) return tl::unexpected(folder.error().Render());
   const tl::expected<Inputs, std::string> read = ReadInputs(options, folder->path());
   if (!read) return tl::unexpected(read.error());

@@ -41,9 +41,9 @@ std::string WhyNotWritten(const std::string& folder) {
 }
 
 ResultFolder::ResultFolder(const std::string& folder) : folder_(folder) {
-  auto output = trace::io::OutputFolder::Create(folder);
+  auto output = trace::io::TemporaryPath::CreateFor(folder, trace::io::TemporaryPath::Kind::kFolder);
   if (output.ok()) {
-    fresh_ = output_.emplace(std::move(*output)).temporary_path();
+    fresh_ = output_.emplace(std::move(*output)).path();
   } else {
     error_ = FolderErrorText(output.error());
   }
@@ -57,7 +57,9 @@ std::string ResultFolder::Commit(const std::vector<std::string>& files) {
   if (!list) return "cannot write to " + fresh_;
   if (std::string why = WhyNotWritten(folder_); !why.empty()) return why;
   const trace::Status committed = output_->Commit();
-  return committed.ok() ? "" : FolderErrorText(committed.error());
+  if (!committed.ok()) return FolderErrorText(committed.error());
+  output_.reset();  // and with it the earlier files
+  return "";
 }
 
 }  // namespace kelpie::os

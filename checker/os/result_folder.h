@@ -13,7 +13,7 @@
 #include <string>
 #include <vector>
 
-#include "trace/io/output_folder.h"
+#include "trace/io/temporary_path.h"
 
 namespace kelpie::os {
 
@@ -31,7 +31,7 @@ class ResultFolder {
 
  private:
   std::string folder_;
-  std::optional<trace::io::OutputFolder> output_;  // without Commit nothing is left of it
+  std::optional<trace::io::TemporaryPath> output_;  // without Commit nothing is left of it
   std::string fresh_;
   std::string error_;
 };

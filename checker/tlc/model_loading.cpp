@@ -30,9 +30,7 @@ std::string ExtensionText(const ModelRequest& request) {
 // The result has the name and the files of the specification itself.
 std::shared_ptr<const resolve::ResolvedSpec> LoadExtended(const ModelRequest& request, tla::SourceMap& sources,
                                                           tla::Diagnostics& diagnostics) {
-  std::error_code ignored;
-  const auto folder = trace::io::TemporaryPath::Create(std::filesystem::temp_directory_path(ignored).string(),
-                                                       trace::io::TemporaryPath::Kind::kFolder);
+  const auto folder = trace::io::TemporaryPath::CreateScratchFolder();
   const std::string file = folder.ok() ? folder->path() + "/CommandLine.tla" : "CommandLine.tla";
   const trace::Status written =
       folder.ok() ? trace::io::OutputFile(file).Write(ExtensionText(request)) : folder.error();

@@ -49,11 +49,11 @@ std::string RunDirectory::Open() {
   plan.AddInput(options_.input_file);
   plan.AddOutput({"--out", options_.path, trace::io::PlannedOutput::Kind::kFolder});
   if (const trace::Status safe = plan.Check(); !safe.ok()) return safe.error().Render();
-  auto folder = trace::io::OutputFolder::Create(options_.path);
+  auto folder = trace::io::TemporaryPath::CreateFor(options_.path, trace::io::TemporaryPath::Kind::kFolder);
   if (!folder.ok()) return folder.error().Render();
   folder_.emplace(std::move(*folder));
   trace::record::RecorderOptions options;
-  options.directory = folder_->temporary_path();
+  options.directory = folder_->path();
   options.header = header_;
   options.json_lines = options_.json_lines;
   auto recorder = trace::record::Recorder::Create(options);
@@ -79,7 +79,7 @@ std::string RunDirectory::Publish(const std::string& run_json) {
     if (!closed.ok()) failure_ = closed.error().Render();
   }
   if (!failure_.empty()) return failure_;
-  const fs::path partial = folder_->temporary_path();
+  const fs::path partial = folder_->path();
   {
     std::ofstream file(partial / "run.json", std::ios::binary);
     file << run_json;
@@ -89,6 +89,7 @@ std::string RunDirectory::Publish(const std::string& run_json) {
   // Checked when the run was opened, and again: only files of an older run are removed.
   if (std::string problem = CheckTarget(); !problem.empty()) return problem;
   const trace::Status committed = folder_->Commit();
+  folder_.reset();  // and with it the files of the older run
   return committed.ok() ? "" : committed.error().Render();
 }
 

@@ -14,7 +14,7 @@
 #include <string>
 
 #include "impl/node/event_sink.h"
-#include "trace/io/output_folder.h"
+#include "trace/io/temporary_path.h"
 #include "trace/record/recorder.h"
 
 namespace kelpie::cluster {
@@ -46,7 +46,7 @@ class RunDirectory final : public node::EventSink {
 
   RunDirectoryOptions options_;
   trace::Header header_;
-  std::optional<trace::io::OutputFolder> folder_;
+  std::optional<trace::io::TemporaryPath> folder_;
   std::optional<trace::record::Recorder> recorder_;
   std::string failure_;
 };

@@ -5,7 +5,6 @@
 #include <unistd.h>
 
 #include <cerrno>
-#include <filesystem>
 #include <map>
 #include <mutex>
 
@@ -53,17 +52,15 @@ Status OutputFile::Begin() {
   if (!found.ok()) return found.TakeError();
   destination_ = std::move(*found);
   if (destination_.is_stream()) return {};
-  if (destination_.kind == Destination::Kind::kFolder || path_.ends_with('/')) return Fail(EISDIR);
-  struct stat old {};
-  const bool exists = stat(destination_.path.c_str(), &old) == 0;
-  // A rename would succeed on a write-protected file.
-  if (exists && access(destination_.path.c_str(), W_OK) != 0) return Fail(errno);
-  Result<TemporaryPath> created = TemporaryPath::Create(std::filesystem::path(destination_.path).parent_path().string(),
-                                                        TemporaryPath::Kind::kFile);
-  if (!created.ok()) return file::ErrorAt({.file = path_}, created.TakeError());
+  Result<TemporaryPath> created = TemporaryPath::CreateFor(path_, TemporaryPath::Kind::kFile);
+  if (!created.ok()) {
+    Discard();
+    return file::ErrorAt({.file = path_}, created.TakeError());
+  }
   temporary_.emplace(std::move(*created));
-  const std::optional<mode_t> mode = exists ? old.st_mode : ModeOfRemoved(destination_.path);
-  if (mode) chmod(temporary_->path().c_str(), (*mode & 0777U) | S_IWUSR);  // some file systems have no modes
+  const std::optional<mode_t> mode = ModeOfRemoved(destination_.path);
+  if (mode && destination_.kind == Destination::Kind::kAbsent)
+    chmod(temporary_->path().c_str(), (*mode & 0777U) | S_IWUSR);
   return {};
 }
 
@@ -124,7 +121,7 @@ Result<std::string> OutputFile::NameForWriter() {
 Status OutputFile::Commit() {
   if (!temporary_) return {};
   if (descriptor_ >= 0 && fsync(descriptor_) != 0 && errno != EINVAL) return Fail(errno);
-  Status renamed = temporary_->RenameTo(destination_.path);
+  Status renamed = temporary_->Commit();
   Discard();
   return renamed;
 }

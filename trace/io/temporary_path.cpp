@@ -10,6 +10,8 @@
 #include <cerrno>
 #include <csignal>
 #include <cstdio>
+#include <filesystem>
+#include <system_error>
 #include <utility>
 
 #include "trace/io/destination.h"
@@ -161,6 +163,38 @@ Result<TemporaryPath> TemporaryPath::Create(const std::string& parent, Kind kind
   return TemporaryPath(std::move(entry));
 }
 
+Result<TemporaryPath> TemporaryPath::CreateScratchFolder() {
+  std::error_code error;
+  const std::string parent = std::filesystem::temp_directory_path(error).string();
+  return Create(error ? "/tmp" : parent, Kind::kFolder);
+}
+
+Result<TemporaryPath> TemporaryPath::CreateFor(const std::string& output, Kind kind) {
+  Result<Destination> destination = FindDestination(output);
+  if (!destination.ok()) return destination.TakeError();
+  const std::string& target = destination->path;
+  const std::string parent = std::filesystem::path(target).parent_path().string();
+  const bool exists = destination->kind != Destination::Kind::kAbsent;
+  if (kind == Kind::kFolder) {
+    if (exists && destination->kind != Destination::Kind::kFolder) return CannotWrite(output, ENOTDIR);
+    std::error_code error;
+    std::filesystem::create_directories(parent, error);
+    if (error) return CannotWrite(output, error.value());
+  } else {
+    if (destination->is_stream()) return CannotWrite(output, ESPIPE);
+    if (destination->kind == Destination::Kind::kFolder || output.ends_with('/')) return CannotWrite(output, EISDIR);
+    // A rename would succeed on a write-protected file.
+    if (exists && access(target.c_str(), W_OK) != 0) return CannotWrite(output, errno);
+  }
+  Result<TemporaryPath> created = Create(parent, kind);
+  if (!created.ok()) return created;
+  created->target_ = target;
+  // At once, so that the text of a private file is never readable. Some file systems have no modes.
+  if (struct stat old{}; kind == Kind::kFile && stat(target.c_str(), &old) == 0)
+    chmod(created->path().c_str(), (old.st_mode & 0777U) | S_IWUSR);
+  return created;
+}
+
 TemporaryPath::TemporaryPath(std::unique_ptr<Entry> entry) : entry_(std::move(entry)) {}
 
 TemporaryPath::TemporaryPath(TemporaryPath&& other) noexcept = default;
@@ -176,9 +210,21 @@ TemporaryPath::~TemporaryPath() {
 
 const std::string& TemporaryPath::path() const { return entry_->path; }
 
-Status TemporaryPath::RenameTo(const std::string& target, const TemporaryPath* displaced) {
-  const int reason = RenameEntry(*entry_, target.c_str(), displaced != nullptr ? displaced->entry_.get() : nullptr);
-  return reason == 0 ? Status() : Status(CannotWrite(target, reason));
+Status TemporaryPath::Commit() {
+  const auto rename_over = [this](Entry* displaced) {
+    const int reason = RenameEntry(*entry_, target_.c_str(), displaced);
+    return reason == 0 ? Status() : Status(CannotWrite(target_, reason));
+  };
+  struct stat old {};
+  if (entry_->kind == Kind::kFile || lstat(target_.c_str(), &old) != 0 || !S_ISDIR(old.st_mode))
+    return rename_over(nullptr);
+  chmod(path().c_str(), old.st_mode & 07777U);
+  // Only an empty folder can be renamed over, so the earlier one first takes the place of an empty temporary folder.
+  Result<TemporaryPath> displaced = Create(std::filesystem::path(target_).parent_path().string(), Kind::kFolder);
+  if (!displaced.ok()) return displaced.TakeError();
+  Status renamed = rename_over(displaced->entry_.get());
+  if (renamed.ok()) std::swap(entry_, displaced->entry_);
+  return renamed;
 }
 
 void RemoveTemporaryPaths() {

@@ -1,8 +1,9 @@
-// A temporary file or folder that is removed by its destructor, and also when a signal ends the process.
+// A temporary file or folder, which may become an output as a whole. Otherwise it is removed by its destructor, and
+// also when a signal ends the process.
 //
-//   Result<TemporaryPath> temporary = TemporaryPath::Create("out", TemporaryPath::Kind::kFile);
-//   ... write to temporary->path() ...
-//   Status status = temporary->RenameTo("out/report.xml");
+//   Result<TemporaryPath> folder = TemporaryPath::CreateFor("out/run-7", TemporaryPath::Kind::kFolder);
+//   ... write files into folder->path() ...
+//   Status status = folder->Commit();
 //
 // A temporary folder holds files only. Threads: any thread may own objects of this class.
 #pragma once
@@ -22,19 +23,26 @@ class TemporaryPath {
 
   // Creates an empty file or folder with an unused name in the folder `parent`.
   [[nodiscard]] static Result<TemporaryPath> Create(const std::string& parent, Kind kind);
+  // A folder in TMPDIR, or in /tmp if that is no folder.
+  [[nodiscard]] static Result<TemporaryPath> CreateScratchFolder();
+  // One that Commit makes the output. A symbolic link stays, and what it leads to is replaced. Fails if that is of
+  // another kind, or a write-protected file. A folder gets its missing parents.
+  [[nodiscard]] static Result<TemporaryPath> CreateFor(const std::string& output, Kind kind);
   TemporaryPath(TemporaryPath&& other) noexcept;
   TemporaryPath& operator=(TemporaryPath&&) = delete;
   ~TemporaryPath();
 
   [[nodiscard]] const std::string& path() const;
 
-  // Gives the file or folder its final name. An existing folder of that name is moved to `displaced`, an empty
-  // temporary folder, and is removed with it. A signal cannot come between the two moves.
-  [[nodiscard]] Status RenameTo(const std::string& target, const TemporaryPath* displaced = nullptr);
+  // Puts it in the place of the output, whose permissions it has. The files of an earlier folder are removed with this
+  // object, so the caller checks first that they may be. A signal leaves the earlier output or the new one.
+  // Requires: it is from CreateFor, and no Commit has succeeded.
+  [[nodiscard]] Status Commit();
 
  private:
   explicit TemporaryPath(std::unique_ptr<Entry> entry);
   std::unique_ptr<Entry> entry_;
+  std::string target_;  // of Commit
 };
 
 // Removes all temporary paths and blocks their further use: the process has to end next. Async-signal-safe.

@@ -25,9 +25,7 @@ void NameRejectedStep(refine::CheckResult& result) {
 
 RunFiles::RunFiles(std::string folder) : folder_(std::move(folder)) {
   if (folder_.empty()) {
-    std::error_code failure;
-    const std::string parent = std::filesystem::temp_directory_path(failure).string();
-    auto made = trace::io::TemporaryPath::Create(failure ? "/tmp" : parent, trace::io::TemporaryPath::Kind::kFolder);
+    auto made = trace::io::TemporaryPath::CreateScratchFolder();
     if (made.ok()) staging_ = temporary_.emplace(std::move(*made)).path() + "/";
     if (!made.ok()) error_ = made.error().Render();
     return;

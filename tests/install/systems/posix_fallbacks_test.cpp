@@ -190,14 +190,13 @@ TEST(PosixFiles, AFileThatDoesNotFitIsAnError) {
   EXPECT_EXIT(FillDisk(dir.path()), ExitedWithCode(2), "");
 }
 
-// Replaces the folder `out`, fills another temporary folder, and calls `then` while both temporary folders exist.
+// Replaces the folder `out`, fills another temporary folder, and calls `then` while that and the earlier one exist.
 void ReplaceFolder(const TempDir& dir, const std::function<void()>& then) {
   dir.Write("out/old", "");
-  TemporaryPath fresh = *TemporaryPath::Create(dir.path(), TemporaryPath::Kind::kFolder);
-  const TemporaryPath displaced = *TemporaryPath::Create(dir.path(), TemporaryPath::Kind::kFolder);
+  TemporaryPath fresh = *TemporaryPath::CreateFor(dir.File("out"), TemporaryPath::Kind::kFolder);
   const TemporaryPath scratch = *TemporaryPath::Create(dir.path(), TemporaryPath::Kind::kFolder);
   for (int i = 0; i < 200; ++i) std::ofstream(scratch.path() + "/" + std::to_string(i)) << i;
-  if (fresh.RenameTo(dir.File("out"), &displaced).ok()) then();
+  if (fresh.Commit().ok()) then();
 }
 
 TEST(PosixFiles, TemporaryFoldersAreRemovedAlsoByASignal) {
