@@ -11,9 +11,9 @@
 #include <optional>
 #include <string>
 
+#include "checker/base/ticker.h"
 #include "checker/driver/check_options.h"
 #include "checker/os/memory_guard.h"
-#include "checker/os/ticker.h"
 #include "checker/refine/time_limit.h"
 
 namespace kelpie::cli {
@@ -35,9 +35,9 @@ class Deadline {
   refine::TimeLimit limit_;
   os::MemoryGuard memory_;
   std::atomic<bool> is_stuck_ = false;
-  std::optional<os::Ticker> signal_watch_;
-  std::optional<os::Ticker> alarm_;
-  std::optional<os::Ticker> last_alarm_;
+  std::optional<base::Ticker> signal_watch_;
+  std::optional<base::Ticker> alarm_;
+  std::optional<base::Ticker> last_alarm_;
 };
 
 }  // namespace kelpie::cli

@@ -5,6 +5,7 @@
 #include <optional>
 #include <ostream>
 
+#include "checker/base/ticker.h"
 #include "checker/cli/progress_display.h"
 #include "checker/cli/verb_support.h"
 #include "checker/cli/verbs.h"
@@ -12,7 +13,6 @@
 #include "checker/init/trial/check_call.h"
 #include "checker/os/shell_quote.h"
 #include "checker/os/stack.h"
-#include "checker/os/ticker.h"
 #include "trace/io/output_file.h"
 
 namespace kelpie::cli {
@@ -60,7 +60,7 @@ std::string CheckCommandFor(const InitOptions& options, const std::string& modul
 Result<FirstMapping> ProposeWithProgress(const InitOptions& options) {
   constexpr std::uint64_t kIntervalMs = 1'000;
   StatusLine status;
-  std::optional<os::Ticker> ticker;
+  std::optional<base::Ticker> ticker;
   if (status.is_terminal()) {
     ticker.emplace(kIntervalMs, [&] {
       const std::uint64_t count = init::EndedCheckCount();

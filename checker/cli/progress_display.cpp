@@ -120,7 +120,8 @@ ProgressDisplay::ProgressDisplay(const std::vector<std::string>& traces, Mode mo
   for (std::size_t i = 0; i < traces.size(); ++i)
     progress_[i].on_slow = [this, i](const std::string& place) { slow_formulas_[i].Set(place, false); };
   constexpr std::uint64_t kIntervalMs = 1'000;
-  ticker_ = std::make_unique<os::Ticker>(kIntervalMs, [this, seconds = std::int64_t{0}]() mutable { Draw(++seconds); });
+  ticker_ =
+      std::make_unique<base::Ticker>(kIntervalMs, [this, seconds = std::int64_t{0}]() mutable { Draw(++seconds); });
   active_display = this;
   earlier_handler_ = std::signal(SIGINT, ReportAndEnd);
   // The signal is ignored, or the embedding program handles it.

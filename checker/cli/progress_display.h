@@ -18,7 +18,7 @@
 #include <string_view>
 #include <vector>
 
-#include "checker/os/ticker.h"
+#include "checker/base/ticker.h"
 #include "checker/refine/search_progress.h"
 
 namespace kelpie::cli {
@@ -77,7 +77,7 @@ class ProgressDisplay {
   StatusLine status_;
   std::atomic<bool> has_notice_ = false;
   std::int64_t next_line_seconds_;  // without a terminal, the status is printed then
-  std::unique_ptr<os::Ticker> ticker_;
+  std::unique_ptr<base::Ticker> ticker_;
   void (*earlier_handler_)(int) = nullptr;
 };
 

@@ -1,7 +1,6 @@
 #include "checker/diff/revisions.h"
 
 #include <algorithm>
-#include <atomic>
 #include <filesystem>
 #include <set>
 
@@ -122,11 +121,9 @@ Result<RevisionComparison> CompareRevisions(const std::array<std::string, 2>& sp
   if (options.config.empty() && load::DefaultConfig(spec_files[0], true).empty())
     revisions[0].config = load::DefaultConfig(spec_files[1], true);
   std::vector<Result<CheckedTrace>> results(traces.size());
-  std::atomic<std::size_t> next = 0;
   const std::size_t jobs = std::clamp<std::size_t>(options.jobs, 1, traces.size());
-  os::WorkerPool(jobs).Run(jobs, [&](std::size_t) {
-    for (std::size_t i = next++; i < traces.size(); i = next++)
-      results[i] = CheckWithBoth(traces[i], revisions, i < options.progress.size() ? &options.progress[i] : nullptr);
+  os::WorkerPool(jobs).ForEach(traces.size(), [&](std::size_t i) {
+    results[i] = CheckWithBoth(traces[i], revisions, i < options.progress.size() ? &options.progress[i] : nullptr);
   });
   std::set<std::string> warned;
   for (Result<CheckedTrace>& checked : results) {

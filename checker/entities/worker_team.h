@@ -5,16 +5,13 @@
 // A single worker runs on the caller's thread, within Submit.
 #pragma once
 
-#include <condition_variable>
 #include <cstddef>
 #include <cstdint>
-#include <deque>
-#include <exception>
 #include <functional>
-#include <mutex>
 #include <vector>
 
 #include "checker/entities/worker.h"
+#include "checker/os/worker_pool.h"
 
 namespace kelpie::entities {
 
@@ -29,23 +26,13 @@ class WorkerTeam {
   std::uint64_t Submit(Job job);
   // Until all workers have done the job. It throws what a job has thrown.
   void Wait(std::uint64_t ticket);
-  [[nodiscard]] std::size_t size() const { return done_counts_.size(); }
+  [[nodiscard]] std::size_t size() const { return workers_.size(); }
 
  private:
-  explicit WorkerTeam(std::size_t count) : done_counts_(count) {}
-  void Work(const Setup& setup, std::size_t number);
-  void Close();
+  explicit WorkerTeam(std::size_t count) : workers_(count) {}
 
-  Worker* only_ = nullptr;
-  std::mutex mutex_;
-  std::condition_variable has_job_;
-  std::condition_variable has_done_;
-  std::deque<Job> jobs_;
-  std::uint64_t dropped_count_ = 0;         // of the jobs before `jobs_`
-  std::vector<std::uint64_t> done_counts_;  // by worker
-  std::size_t busy_count_ = 0;
-  std::exception_ptr error_;
-  bool is_closed_ = false;
+  std::vector<Worker*> workers_;    // each is set and used only by its own thread
+  os::WorkerPool* pool_ = nullptr;  // null for a single worker
 };
 
 }  // namespace kelpie::entities

@@ -10,10 +10,10 @@
 #include <functional>
 #include <optional>
 
+#include "checker/base/ticker.h"
 #include "checker/explore/monitor.h"
 #include "checker/monitor/checkpoint_files.h"
 #include "checker/os/interrupt.h"
-#include "checker/os/ticker.h"
 
 namespace kelpie::monitor {
 
@@ -48,7 +48,7 @@ class ClockMonitor final : public explore::Monitor {
   explore::Progress previous_;  // the last report with rates, or the start of the search
   double saved_seconds_ = 0;
   std::optional<os::Interrupt> interrupt_;
-  os::Ticker ticker_;
+  base::Ticker ticker_;
 };
 
 }  // namespace kelpie::monitor

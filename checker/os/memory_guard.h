@@ -10,7 +10,7 @@
 #include <cstdint>
 #include <functional>
 
-#include "checker/os/ticker.h"
+#include "checker/base/ticker.h"
 
 namespace kelpie::os {
 
@@ -23,7 +23,7 @@ class MemoryGuard {
   explicit MemoryGuard(std::function<void(std::uint64_t limit_mib)> on_limit);
 
  private:
-  Ticker ticker_;
+  base::Ticker ticker_;
 };
 
 }  // namespace kelpie::os

@@ -3,6 +3,7 @@
 #include <sched.h>
 #include <unistd.h>
 
+#include <algorithm>
 #include <atomic>
 #include <condition_variable>
 #include <deque>
@@ -10,28 +11,78 @@
 #include <fstream>
 #include <mutex>
 #include <string>
+#include <utility>
 
+#include "checker/base/assert.h"
 #include "checker/os/stack.h"
 
 namespace kelpie::os {
 
 struct WorkerPool::Shared {
-  void ServeAs(std::size_t index) {
-    std::unique_lock lock(mutex, std::defer_lock);
-    for (std::size_t seen = 0;;) {
-      if (lock.owns_lock()) lock.unlock();
-      LookOut([&] { return round != seen || is_over; });
-      lock.lock();
-      changed.wait(lock, [&] { return round != seen || is_over; });
-      if (is_over) return;
-      seen = round;
-      if (index >= job_count) continue;
-      lock.unlock();
-      std::exception_ptr thrown = Try(index);
-      lock.lock();
-      if (thrown != nullptr && failure == nullptr) failure = thrown;
-      if (--running_count == 0) done.notify_one();
+  struct Task {
+    Job job;
+    std::size_t worker_end;  // it is for the threads below this worker
+    std::size_t left_count;  // those that have not yet done it or left it out
+  };
+  struct Failure {
+    std::exception_ptr thrown;
+    std::uint64_t ticket = UINT64_MAX;
+    std::size_t worker = 0;
+  };
+
+  void RunThread(std::size_t worker, const ThreadBody& body) {
+    if (const std::exception_ptr thrown = body ? Try([&] { body(worker, [&] { ServeAs(worker); }); }) : nullptr) {
+      const std::lock_guard lock(mutex);
+      Fail({thrown, 0, worker});
     }
+    // After a failure this leaves out all jobs, so that nobody waits for them. After the end it returns at once.
+    ServeAs(worker);
+  }
+
+  void ServeAs(std::size_t worker) {
+    std::uint64_t ticket = 0;  // of the last task that this thread has seen
+    const auto has_news = [&] { return last_ticket > ticket || is_over; };
+    for (std::unique_lock lock(mutex);;) {
+      if (is_in_rounds) {
+        lock.unlock();
+        LookOut(has_news);
+        lock.lock();
+      }
+      changed.wait(lock, has_news);
+      if (is_over) return;
+      if (++ticket <= done_ticket) continue;  // it was for other workers
+      Task& task = tasks[ticket - done_ticket - 1];
+      if (worker >= task.worker_end) continue;
+      if (ticket <= failure.ticket) {
+        lock.unlock();
+        const std::exception_ptr thrown = Try([&] { task.job(worker); });
+        lock.lock();
+        if (thrown != nullptr) Fail({thrown, ticket, worker});
+      }
+      --task.left_count;
+      while (!tasks.empty() && tasks.front().left_count == 0) {
+        tasks.pop_front();
+        ++done_ticket;
+        done.notify_one();
+      }
+    }
+  }
+
+  // Requires: the mutex is held.
+  void Fail(Failure next) {
+    if (std::pair(next.ticket, next.worker) < std::pair(failure.ticket, failure.worker)) failure = std::move(next);
+  }
+
+  std::uint64_t Push(Job job, std::size_t worker_end, bool is_round) {
+    KELPIE_ASSERT(worker_end > 1 && worker_end <= threads.size() + 1, "the pool has the workers of a job");
+    {
+      const std::lock_guard lock(mutex);
+      tasks.push_back({std::move(job), worker_end, worker_end - 1});
+      is_in_rounds = is_round;
+      ++last_ticket;
+    }
+    changed.notify_all();
+    return last_ticket;
   }
 
   // Rounds follow one another closely: going to sleep and being woken would cost as much as a short one. Yielding would
@@ -47,9 +98,10 @@ struct WorkerPool::Shared {
 #endif
   }
 
-  std::exception_ptr Try(std::size_t index) noexcept {
+  template <typename Action>
+  static std::exception_ptr Try(const Action& action) noexcept {
     try {
-      (*job)(index);
+      action();
     } catch (...) {
       return std::current_exception();
     }
@@ -62,26 +114,26 @@ struct WorkerPool::Shared {
       is_over = true;
     }
     changed.notify_all();
-    workers.clear();
+    threads.clear();
   }
 
   std::mutex mutex;
   std::condition_variable changed;
   std::condition_variable done;
-  std::deque<LargeStackThread> workers;  // all but the caller
-  const std::function<void(std::size_t)>* job = nullptr;
-  std::size_t job_count = 0;
+  std::deque<LargeStackThread> threads;  // of all workers but the caller
+  std::deque<Task> tasks;                // from the one after `done_ticket` to `last_ticket`
+  Failure failure;
+  bool is_in_rounds = false;  // the last task is of Run
   // Changed with the mutex held, looked at without it too.
-  std::atomic<std::size_t> round = 0;  // of Run
-  std::atomic<std::size_t> running_count = 0;
+  std::atomic<std::uint64_t> last_ticket = 0;
+  std::atomic<std::uint64_t> done_ticket = 0;
   std::atomic<bool> is_over = false;
-  std::exception_ptr failure;
 };
 
-WorkerPool::WorkerPool(std::size_t count) : shared_(std::make_unique<Shared>()) {
+WorkerPool::WorkerPool(std::size_t count, const ThreadBody& body) : shared_(std::make_unique<Shared>()) {
   try {
-    for (std::size_t index = 1; index < count; ++index)
-      shared_->workers.emplace_back([shared = shared_.get(), index] { shared->ServeAs(index); }, count);
+    for (std::size_t worker = 1; worker < count; ++worker)
+      shared_->threads.emplace_back([shared = shared_.get(), worker, body] { shared->RunThread(worker, body); }, count);
   } catch (...) {
     shared_->Stop();
     throw;
@@ -90,23 +142,34 @@ WorkerPool::WorkerPool(std::size_t count) : shared_(std::make_unique<Shared>()) 
 
 WorkerPool::~WorkerPool() { shared_->Stop(); }
 
-void WorkerPool::Run(std::size_t count, const std::function<void(std::size_t)>& job) {
-  {
-    const std::lock_guard lock(shared_->mutex);
-    shared_->job = &job;
-    shared_->job_count = count;
-    shared_->running_count = count - 1;
-    shared_->failure = nullptr;
-    ++shared_->round;
-  }
-  shared_->changed.notify_all();
-  const std::exception_ptr own = shared_->Try(0);
-  Shared::LookOut([&] { return shared_->running_count == 0; });
+void WorkerPool::Run(std::size_t count, const Job& job) {
+  if (count == 1) return job(0);
+  const std::uint64_t ticket = shared_->Push([&job](std::size_t worker) { job(worker); }, count, true);
+  const std::exception_ptr own = Shared::Try([&] { job(0); });
+  const auto is_done = [&] { return shared_->done_ticket == ticket; };
+  Shared::LookOut(is_done);
   std::unique_lock lock(shared_->mutex);
-  shared_->done.wait(lock, [&] { return shared_->running_count == 0; });
-  const std::exception_ptr failure = own != nullptr ? own : shared_->failure;
-  lock.unlock();
-  if (failure != nullptr) std::rethrow_exception(failure);
+  shared_->done.wait(lock, is_done);
+  if (own != nullptr) shared_->Fail({own, ticket, 0});
+  if (shared_->failure.thrown != nullptr) std::rethrow_exception(std::exchange(shared_->failure, {}).thrown);
+}
+
+void WorkerPool::ForEach(std::size_t count, const std::function<void(std::size_t)>& job) {
+  std::atomic<std::size_t> next = 0;
+  Run(std::clamp<std::size_t>(count, 1, shared_->threads.size() + 1), [&](std::size_t /*worker*/) {
+    for (std::size_t item = next++; item < count; item = next++) job(item);
+  });
+}
+
+std::uint64_t WorkerPool::Submit(Job job) { return shared_->Push(std::move(job), shared_->threads.size() + 1, false); }
+
+void WorkerPool::Wait(std::uint64_t ticket) {
+  KELPIE_ASSERT(ticket <= shared_->last_ticket, "the ticket is from Submit");
+  std::unique_lock lock(shared_->mutex);
+  shared_->done.wait(lock, [&] { return shared_->done_ticket >= ticket; });
+  if (shared_->failure.ticket > ticket) return;
+  shared_->done.wait(lock, [&] { return shared_->tasks.empty(); });
+  std::rethrow_exception(shared_->failure.thrown);
 }
 
 std::size_t CoreCount() {

@@ -9,34 +9,27 @@
 
 #include <pthread.h>
 
-#include <chrono>
-#include <condition_variable>
+#include <cerrno>
 #include <ctime>
 #include <functional>
 #include <mutex>
 #include <optional>
-#include <thread>
+#include <system_error>
 #include <utility>
 
+#include "checker/base/ticker.h"
 #include "checker/symbolic/solver.h"
 
 namespace kelpie::symbolic {
 
 class QueryWatchdog {
  public:
+  // Throws std::system_error if there is no thread for it.
   QueryWatchdog() {
 #ifndef __APPLE__  // macOS has no such clock
     if (pthread_getcpuclockid(pthread_self(), &cpu_clock_) != 0) cpu_clock_ = CLOCK_MONOTONIC;
 #endif
-    thread_ = std::thread([this] { Watch(); });
-  }
-  ~QueryWatchdog() {
-    {
-      const std::lock_guard lock(mutex_);
-      is_closed_ = true;
-    }
-    closed_.notify_one();
-    thread_.join();
+    if (!ticker_.is_running()) throw std::system_error(EAGAIN, std::generic_category());
   }
   QueryWatchdog(const QueryWatchdog&) = delete;
   QueryWatchdog& operator=(const QueryWatchdog&) = delete;
@@ -82,23 +75,20 @@ class QueryWatchdog {
     return is_late ? std::optional(StopCause::kTime) : std::nullopt;
   }
 
-  void Watch() {
-    constexpr std::chrono::milliseconds kTick(20);
-    std::unique_lock lock(mutex_);
-    while (!closed_.wait_for(lock, kTick, [this] { return is_closed_; })) {
-      if (!query_) continue;
-      if (!cause_) cause_ = FindCause(*query_);
-      if (cause_) query_->stop();
-    }
+  void Look() {
+    const std::lock_guard lock(mutex_);
+    if (!query_) return;
+    if (!cause_) cause_ = FindCause(*query_);
+    if (cause_) query_->stop();
   }
+
+  static constexpr std::uint64_t kLookIntervalMs = 20;
 
   clockid_t cpu_clock_ = CLOCK_MONOTONIC;  // of the thread that runs the queries
   std::mutex mutex_;
-  std::condition_variable closed_;
-  bool is_closed_ = false;
   std::optional<Query> query_;
   std::optional<StopCause> cause_;
-  std::thread thread_;
+  base::Ticker ticker_{kLookIntervalMs, [this] { Look(); }};  // last: it uses the others
 };
 
 }  // namespace kelpie::symbolic

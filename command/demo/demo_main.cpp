@@ -3,7 +3,6 @@
 #include <unistd.h>
 
 #include <algorithm>
-#include <atomic>
 #include <chrono>
 #include <cstdlib>
 #include <filesystem>
@@ -55,16 +54,12 @@ std::optional<int> Parse(int argc, const char* const* argv, Arguments& arguments
 void RunAll(const char* label, std::size_t count, std::size_t jobs, const std::function<void(std::size_t)>& job,
             std::ostream& err) {
   const bool is_terminal = isatty(STDERR_FILENO) == 1;
-  std::atomic<std::size_t> next = 0;
   std::mutex mutex;
   std::size_t done_count = 0;
-  jobs = std::clamp<std::size_t>(count, 1, jobs);
-  os::WorkerPool(jobs).Run(jobs, [&](std::size_t) {
-    for (std::size_t i = next++; i < count; i = next++) {
-      job(i);
-      const std::lock_guard lock(mutex);
-      if (is_terminal) err << '\r' << label << ": " << ++done_count << " of " << count << std::flush;
-    }
+  os::WorkerPool(std::clamp<std::size_t>(count, 1, jobs)).ForEach(count, [&](std::size_t i) {
+    job(i);
+    const std::lock_guard lock(mutex);
+    if (is_terminal) err << '\r' << label << ": " << ++done_count << " of " << count << std::flush;
   });
   if (is_terminal) err << '\r' << std::string(40, ' ') << '\r' << std::flush;
 }

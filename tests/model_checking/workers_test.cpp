@@ -214,6 +214,63 @@ TEST(WorkerPoolTest, AnExceptionIsThrownToTheCaller) {
   EXPECT_EQ(after, 3);
 }
 
+TEST(WorkerPoolTest, EachItemIsDoneOnce) {
+  os::WorkerPool pool(3);
+  for (const std::size_t count : {0U, 1U, 2U, 100U}) {
+    std::vector<int> runs(count);
+    pool.ForEach(count, [&](std::size_t item) { ++runs.at(item); });
+    EXPECT_EQ(runs, std::vector<int>(count, 1));
+  }
+}
+
+TEST(WorkerPoolTest, EachWorkerDoesTheSubmittedJobsInOrder) {
+  std::vector<int> expected;
+  std::vector<std::vector<int>> done(4);
+  os::WorkerPool pool(4);
+  std::uint64_t ticket = 0;
+  for (int job = 0; job < 1'000; ++job) {
+    expected.push_back(job);
+    ticket = pool.Submit([&done, job](std::size_t worker) { done[worker].push_back(job); });
+  }
+  pool.Wait(ticket);
+  EXPECT_EQ(done, (std::vector<std::vector<int>>{{}, expected, expected, expected}));
+}
+
+TEST(WorkerPoolTest, TheEarliestJobGivesTheExceptionAndNoLaterOneBegins) {
+  std::atomic<bool> is_late_thrown = false;
+  std::atomic<int> later_count = 0;
+  os::WorkerPool pool(3);
+  const std::uint64_t good = pool.Submit([](std::size_t) {});
+  const std::uint64_t early = pool.Submit([&](std::size_t worker) {
+    if (worker == 1) return;
+    is_late_thrown.wait(false);
+    throw std::range_error("early");
+  });
+  pool.Submit([&](std::size_t) {
+    is_late_thrown = true;
+    is_late_thrown.notify_one();
+    throw std::logic_error("late");
+  });
+  const std::uint64_t last = pool.Submit([&](std::size_t) { ++later_count; });
+  EXPECT_THROW(pool.Wait(last), std::range_error);
+  EXPECT_THROW(pool.Wait(early), std::range_error);
+  EXPECT_NO_THROW(pool.Wait(good));
+  EXPECT_EQ(later_count, 0);
+}
+
+TEST(WorkerPoolTest, AThreadThatCannotBeSetUpFailsTheFirstJob) {
+  std::atomic<int> ended_count = 0;
+  {
+    os::WorkerPool pool(3, [&](std::size_t worker, const std::function<void()>& serve) {
+      if (worker == 2) throw std::range_error("no");
+      serve();
+      ++ended_count;
+    });
+    EXPECT_THROW(pool.Wait(pool.Submit([](std::size_t worker) { EXPECT_EQ(worker, 1U); })), std::range_error);
+  }
+  EXPECT_EQ(ended_count, 1);
+}
+
 // A frame of its own: the caller's thread must not have it.
 [[gnu::noinline]] std::size_t UseLargeFrame() {
   volatile char large[32 << 20];

@@ -1,7 +1,6 @@
 #include "checker/diff/sets/run_set.h"
 
 #include <algorithm>
-#include <atomic>
 #include <filesystem>
 #include <utility>
 
@@ -222,11 +221,8 @@ Result<RunSet> ReadRunSet(const std::vector<std::string>& runs, const DiffOption
   // A few runs at a time, so that only their profiles are held apart from the table.
   for (std::size_t first = 0; first < runs.size(); first += 4 * jobs) {
     std::vector<Result<ProfiledRun>> profiled(std::min(4 * jobs, runs.size() - first));
-    std::atomic<std::size_t> next = 0;
-    pool.Run(jobs, [&](std::size_t) {
-      for (std::size_t i = next++; i < profiled.size(); i = next++)
-        profiled[i] = ProfileRun(runs[first + i], options, has_lines);
-    });
+    pool.ForEach(profiled.size(),
+                 [&](std::size_t i) { profiled[i] = ProfileRun(runs[first + i], options, has_lines); });
     for (std::size_t i = 0; i < profiled.size(); ++i) {
       if (!profiled[i]) return tl::unexpected<Failure>(profiled[i].error());
       if (options.on_loaded) options.on_loaded(*profiled[i]->sources);

@@ -6,7 +6,7 @@ kelpie_covers(page_size_test PATHS tests/logs/testdata/release/killed-recorder/)
 
 # The sources that have fallbacks, compiled again with them. No wrappers exist, so a call of Linux fails the link.
 set(sources checker/base/assert checker/explore/store/large_memory checker/os/memory_guard trace/io/process trace/io/process_guard
-  checker/os/stack checker/os/program_path checker/os/ticker checker/os/worker_pool trace/io/destination
+  checker/os/stack checker/os/program_path checker/os/worker_pool trace/io/destination
   trace/io/program trace/io/temporary_path trace/file/json_write_value trace/record/ring_files checker/os/cgroup)
 list(TRANSFORM sources REPLACE ".+" "../../../\\0.cpp")
 kelpie_test(posix_fallbacks_test SOURCES posix_fallbacks_test.cpp ${sources} DEPENDS trace/value LINKS ${CMAKE_DL_LIBS})
