@@ -23,12 +23,11 @@ kelpie_room(trace/value
   LINKS kelpie_trace_proto)
 # Headers only, and no installed header includes them.
 find_path(PROTOZERO_INCLUDE_DIR protozero/pbf_writer.hpp)
-if(PROTOZERO_INCLUDE_DIR)
-  target_include_directories(kelpie_trace_value SYSTEM PRIVATE ${PROTOZERO_INCLUDE_DIR})
-else()
-  message(STATUS "protozero was not found, so Kelpie encodes events with protobuf alone")
-  target_compile_definitions(kelpie_trace_value PRIVATE KELPIE_WITHOUT_PROTOZERO)
+if(NOT PROTOZERO_INCLUDE_DIR)
+  message(FATAL_ERROR "Kelpie needs the headers of protozero. Install Debian's libprotozero-dev, or give the folder "
+                      "that holds protozero/pbf_writer.hpp as -DPROTOZERO_INCLUDE_DIR=FOLDER.")
 endif()
+target_include_directories(kelpie_trace_value SYSTEM PUBLIC ${PROTOZERO_INCLUDE_DIR})
 # g++ limits inlining by the size of a unit, and protozero would use up the share of the decoder.
 target_compile_options(kelpie_trace_value PRIVATE $<$<CXX_COMPILER_ID:GNU>:--param=large-unit-insns=40000>)
 

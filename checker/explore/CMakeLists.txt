@@ -10,3 +10,4 @@ kelpie_room(checker/explore
     tlc/alias.cpp tlc/assumptions.cpp tlc/left_out_steps.cpp tlc/possible.cpp tlc/postcondition.cpp
     tlc/spec_record.cpp tlc/trace_spec.cpp tlc/log_cursor.cpp
   DEPENDS checker/liveness)
+target_include_directories(kelpie_checker_explore SYSTEM PRIVATE ${PROTOZERO_INCLUDE_DIR})

@@ -4,15 +4,6 @@ kelpie_test(trace_value_test
   DEPENDS trace/file trace/value
   LINKS kelpie_trace_proto)
 
-add_library(encoder_without_protozero STATIC ${PROJECT_SOURCE_DIR}/trace/value/proto_encode.cpp)
-target_link_libraries(encoder_without_protozero PRIVATE kelpie_trace_value kelpie_trace_proto kelpie_warnings)
-target_compile_definitions(encoder_without_protozero PRIVATE KELPIE_WITHOUT_PROTOZERO AppendEvent=AppendEventWithoutProtozero
-  EncodeEvent=EncodeEventWithoutProtozero EncodeHeader=EncodeHeaderWithoutProtozero)
-kelpie_test(trace_wire_writer_test
-  SOURCES wire_writer_test.cpp support.cpp
-  DEPENDS trace/file trace/value
-  LINKS encoder_without_protozero)
-
 find_package(nlohmann_json REQUIRED)
 kelpie_test(trace_file_test
   SOURCES json_test.cpp file_test.cpp frame_damage_test.cpp seek_test.cpp salvage_test.cpp evolution_test.cpp

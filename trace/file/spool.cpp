@@ -196,12 +196,10 @@ Result<bool> TapeReader::Next() {
 }
 
 std::uint64_t TapeReader::Number() {
-  std::uint64_t number = 0;
-  for (unsigned shift = 0;; shift += 7) {
-    const auto byte = static_cast<unsigned char>(block_[at_++]);
-    number |= std::uint64_t{byte & 0x7FU} << shift;
-    if (byte < 0x80U) return number;
-  }
+  const char* next = block_.data() + at_;
+  const std::uint64_t number = protozero::decode_varint(&next, block_.data() + block_.size());
+  at_ = next - block_.data();
+  return number;
 }
 
 std::string_view TapeReader::Text() {

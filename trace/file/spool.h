@@ -13,6 +13,7 @@
 #include <memory>
 #include <mutex>
 #include <optional>
+#include <protozero/varint.hpp>
 #include <string>
 #include <string_view>
 #include <type_traits>
@@ -68,12 +69,9 @@ class Tape {
   struct Encoder;
 
   void Seal();
-  // Seven bits a byte, the lowest first.
   void Put(std::uint64_t number) {
-    constexpr std::size_t kNumberBytesMax = 10;
-    if (open_size_ + kNumberBytesMax > open_.size()) Grow(kNumberBytesMax);
-    for (; number >= 0x80U; number >>= 7U) open_[open_size_++] = static_cast<char>(number | 0x80U);
-    open_[open_size_++] = static_cast<char>(number);
+    if (open_size_ + protozero::max_varint_length > open_.size()) Grow(protozero::max_varint_length);
+    open_size_ += protozero::add_varint_to_buffer(&open_[open_size_], number);
   }
   void Grow(std::size_t size);
   void Put(std::string_view text);

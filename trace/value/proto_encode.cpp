@@ -1,29 +1,19 @@
 // Writes the bytes that protobuf's generated classes would: fields in the order of their numbers, and no default value
 // of a field without presence. Those classes supply only the numbers.
 #include <cstdint>
+#include <protozero/pbf_writer.hpp>
 #include <string>
 #include <vector>
 
 #include "trace.pb.h"
 #include "trace/value/proto.h"
 
-#ifdef KELPIE_WITHOUT_PROTOZERO
-#include "trace/value/wire_writer.h"
-#else
-#include <protozero/pbf_writer.hpp>
-#endif
-
 namespace kelpie::trace {
 
 namespace {
 
-#ifdef KELPIE_WITHOUT_PROTOZERO
-using pbf_tag_type = std::uint32_t;
-using pbf_writer = WireWriter;
-#else
 using protozero::pbf_tag_type;
 using protozero::pbf_writer;
-#endif
 
 void PutText(pbf_writer& out, pbf_tag_type field, const std::string& text) {
   if (!text.empty()) out.add_string(field, text);

@@ -4,15 +4,15 @@
 //   ByteWriter{bytes}(point);
 //   Point copy = ByteReader(bytes).Read<Point>();
 //
-// A number is a varint, with the sign in its lowest bit if it has one. A text or a container begins with its size.
+// A number is a varint of protobuf, in zigzag form if it has a sign. A text or a container begins with its size.
 #pragma once
 
 #include <array>
 #include <concepts>
 #include <cstddef>
 #include <cstdint>
+#include <protozero/varint.hpp>
 #include <ranges>
-#include <stdexcept>
 #include <string>
 #include <string_view>
 #include <type_traits>
@@ -44,13 +44,9 @@ class ByteWriter {
   void Flush() { out_.append(buffer_.data(), std::exchange(size_, 0)); }
 
   [[gnu::always_inline]] void Number(std::uint64_t number) {
-    constexpr std::size_t kNumberBytesMax = 10;
-    if (size_ > buffer_.size() - kNumberBytesMax) [[unlikely]]
+    if (size_ > buffer_.size() - protozero::max_varint_length) [[unlikely]]
       Flush();
-    std::size_t size = size_;
-    for (; number >= 0x80U; number >>= 7U) buffer_[size++] = static_cast<char>(number | 0x80U);
-    buffer_[size] = static_cast<char>(number);
-    size_ = size + 1;
+    size_ += protozero::add_varint_to_buffer(&buffer_[size_], number);
   }
 
   void Text(std::string_view text) {
@@ -68,8 +64,7 @@ class ByteWriter {
     if constexpr (std::is_enum_v<T> || std::is_unsigned_v<T>) {
       Number(static_cast<std::uint64_t>(value));
     } else if constexpr (std::is_integral_v<T>) {
-      const auto bits = static_cast<std::uint64_t>(static_cast<std::int64_t>(value));
-      Number(value < 0 ? ~(bits << 1U) : bits << 1U);
+      Number(protozero::encode_zigzag64(value));
     } else if constexpr (std::is_convertible_v<T, std::string_view>) {
       Text(value);
     } else if constexpr (requires { value.has_value(); }) {
@@ -91,10 +86,10 @@ class ByteWriter {
   int depth_ = 0;  // of the calls; the outermost one leaves `out_` complete
 };
 
-// Throws std::out_of_range if the bytes end too early. A checkpoint has a digest, so that is an internal error.
+// Throws protozero::exception if the bytes end too early. A checkpoint has a digest, so that is an internal error.
 class ByteReader {
  public:
-  explicit ByteReader(std::string_view bytes) : rest_(bytes) {}
+  explicit ByteReader(std::string_view bytes) : next_(bytes.data()), end_(bytes.data() + bytes.size()) {}
 
   template <typename... Ts>
   void operator()(Ts&... values) {
@@ -106,22 +101,15 @@ class ByteReader {
     Get(value);
     return value;
   }
-  [[nodiscard]] bool is_at_end() const { return rest_.empty(); }
+  [[nodiscard]] bool is_at_end() const { return next_ == end_; }
 
  private:
-  std::string_view Take(std::uint64_t size) {
-    if (size > rest_.size()) throw std::out_of_range("the stored form of an entity ends too early");
-    return std::exchange(rest_, rest_.substr(size)).substr(0, size);
-  }
+  std::uint64_t Number() { return protozero::decode_varint(&next_, end_); }
 
-  std::uint64_t Number() {
-    std::uint64_t number = 0;
-    for (unsigned shift = 0; shift < 64; shift += 7) {
-      const auto byte = static_cast<unsigned char>(Take(1).front());
-      number |= std::uint64_t{byte & 0x7FU} << shift;
-      if (byte < 0x80U) break;
-    }
-    return number;
+  std::string_view Text() {
+    const std::uint64_t size = Number();
+    if (size > static_cast<std::uint64_t>(end_ - next_)) throw protozero::end_of_buffer_exception();
+    return {std::exchange(next_, next_ + size), size};
   }
 
   template <typename T>
@@ -129,10 +117,9 @@ class ByteReader {
     if constexpr (std::is_enum_v<T> || std::is_unsigned_v<T>) {
       value = static_cast<T>(Number());
     } else if constexpr (std::is_integral_v<T>) {
-      const std::uint64_t bits = Number();
-      value = static_cast<T>((bits & 1U) != 0 ? ~(bits >> 1U) : bits >> 1U);
+      value = static_cast<T>(protozero::decode_zigzag64(Number()));
     } else if constexpr (std::is_convertible_v<T, std::string_view>) {
-      value = Take(Number());
+      value = Text();
     } else if constexpr (requires { value.has_value(); }) {
       value.reset();
       if (Read<bool>()) value = Read<typename T::value_type>();
@@ -150,7 +137,8 @@ class ByteReader {
     }
   }
 
-  std::string_view rest_;
+  const char* next_;
+  const char* end_;
 };
 
 }  // namespace kelpie::entities

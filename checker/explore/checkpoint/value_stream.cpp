@@ -1,6 +1,8 @@
 #include "checker/explore/checkpoint/value_stream.h"
 
 #include <algorithm>
+#include <protozero/buffer_string.hpp>
+#include <protozero/varint.hpp>
 #include <utility>
 
 #include "checker/value/integer.h"
@@ -46,8 +48,7 @@ ValueTag TagOfValue(const eval::Value& value) {
 }  // namespace
 
 void ValueWriter::Number(std::uint64_t number) {
-  for (; number >= 0x80U; number >>= 7U) buffer_ += static_cast<char>(number | 0x80U);
-  buffer_ += static_cast<char>(number);
+  protozero::add_varint_to_buffer(&buffer_, number);
   if (buffer_.size() >= kStreamBufferBytes) Flush();
 }
 
@@ -60,8 +61,7 @@ void ValueWriter::Value(const eval::Value& value) {
   const ValueTag tag = TagOfValue(value);
   if (tag <= kIntTag) {
     Number(tag);
-    if (tag == kIntTag)
-      Number(static_cast<std::uint64_t>(value.as_int()) << 1U ^ (value.as_int() < 0 ? UINT64_MAX : 0));
+    if (tag == kIntTag) Number(protozero::encode_zigzag64(value.as_int()));
     return;
   }
   auto& numbers = value.is_scalar() ? name_numbers_ : object_numbers_;
@@ -89,14 +89,14 @@ void ValueWriter::Flush() {
 }
 
 std::uint64_t ValueReader::Number() {
-  std::uint64_t number = 0;
-  for (unsigned shift = 0; shift < 64 && !rest_.empty(); shift += 7) {
-    const auto byte = static_cast<unsigned char>(rest_.front());
-    rest_.remove_prefix(1);
-    number |= std::uint64_t{byte & 0x7FU} << shift;
-    if (byte < 0x80U) return number;
+  try {
+    const char* next = rest_.data();
+    const std::uint64_t number = protozero::decode_varint(&next, next + rest_.size());
+    rest_.remove_prefix(next - rest_.data());
+    return number;
+  } catch (const protozero::exception&) {
+    ThrowDamaged();
   }
-  ThrowDamaged();
 }
 
 std::uint32_t ValueReader::Below(std::uint64_t end) {
@@ -129,10 +129,7 @@ eval::Value ValueReader::ValueAt(std::size_t depth) {
   switch (tag) {
     case kFalseTag:
     case kTrueTag: return eval::Value::Bool(tag == kTrueTag);
-    case kIntTag: {
-      const std::uint64_t bits = Number();
-      return eval::Value::Int(static_cast<std::int64_t>(bits >> 1U ^ ((bits & 1U) != 0 ? UINT64_MAX : 0)));
-    }
+    case kIntTag: return eval::Value::Int(protozero::decode_zigzag64(Number()));
     case kStringTag: return numbered_.emplace_back(eval::Value::String(Text()));
     case kModelValueTag: return numbered_.emplace_back(eval::Value::ModelValue(Text()));
     case kBigIntTag: {
