@@ -8,8 +8,6 @@
 #pragma once
 
 #include <string>
-#include <utility>
-#include <vector>
 
 #include "trace/value/doubt.h"
 
@@ -17,7 +15,7 @@ namespace kelpie::trace::file {
 
 class JsonBuilder;
 
-using ReadWarning = DoubtFields;
+using ReadWarning = Doubt;
 using ReadWarnings = Doubts;
 
 // One line "warning: ..." for each.

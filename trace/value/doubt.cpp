@@ -35,6 +35,8 @@ constexpr std::array<std::pair<DoubtKind, DoubtKind>, 4> kAdviceAndItsDoubt = {{
     {DoubtKind::kUncheckedCursor, DoubtKind::kUnknownCursor},
 }};
 
+const DoubtRow& DoubtRowOf(DoubtKind kind) { return kDoubtRows[static_cast<std::size_t>(kind)]; }
+
 // The edit distance, in which a part of the code costs less than other text of its length.
 std::size_t DistanceToCode(std::string_view text, std::string_view code) {
   return code.find(text) != std::string_view::npos ? 1 : EditDistance(text, code);
@@ -47,15 +49,15 @@ const char* NameOf(DoubtClass of_doubt) {
   return kNames.at(static_cast<std::size_t>(of_doubt));
 }
 
-DoubtCode::DoubtCode(DoubtKind of_kind) : is_of_kind_(true) {
-  const DoubtRow& row = kDoubtRows[static_cast<std::size_t>(of_kind)];
-  assign(row.code);
-  is_note_ = row.of_kind == DoubtClass::kNote;
-  cure_ = row.cure;
-}
+std::string_view DoubtCode(DoubtKind kind) { return DoubtRowOf(kind).code; }
 
 Doubt::Doubt(DoubtKind kind, Place where, std::string cause, std::string what)
-    : DoubtFields{kind, std::move(where), std::move(cause), std::move(what)} {}
+    : code(DoubtCode(kind)),
+      place(std::move(where)),
+      message(std::move(cause)),
+      subject(std::move(what)),
+      is_note(DoubtRowOf(kind).of_kind == DoubtClass::kNote),
+      cure(DoubtRowOf(kind).cure) {}
 
 Doubt::Doubt(DoubtKind kind, std::string cause) : Doubt(kind, {}, std::move(cause)) {}
 
@@ -74,34 +76,34 @@ Doubt Doubt::As(DoubtKind kind) const { return Doubt(kind, place, message, subje
 
 Doubt Doubt::AsSettled() const { return As(DoubtKind::kSettledGuess).WithKey(code, count); }
 
-DoubtMerge MergeOf(DoubtKind kind) { return kDoubtRows[static_cast<std::size_t>(kind)].merge; }
+DoubtMerge MergeOf(DoubtKind kind) { return DoubtRowOf(kind).merge; }
 
-bool DoubtFields::is(DoubtKind kind) const { return code == kDoubtRows[static_cast<std::size_t>(kind)].code; }
+bool Doubt::is(DoubtKind kind) const { return code == DoubtCode(kind); }
 
-DoubtClass DoubtFields::doubt_class() const {
+DoubtClass Doubt::doubt_class() const {
   if (is_note) return DoubtClass::kNote;
   const auto* const row = std::ranges::find(kDoubtRows, std::string_view(code), &DoubtRow::code);
   return row == kDoubtRows.end() || row->of_kind == DoubtClass::kDoubt ? DoubtClass::kDoubt : DoubtClass::kAdvice;
 }
 
-bool DoubtFields::prevents_pass(bool is_strict) const {
+bool Doubt::prevents_pass(bool is_strict) const {
   return !is_accepted && !is_note && (is_strict || doubt_class() == DoubtClass::kDoubt);
 }
 
-std::string DoubtFields::PlaceText() const {
+std::string Doubt::PlaceText() const {
   return place.line == 0 ? place.file : place.file + ":" + std::to_string(place.line);
 }
 
-std::string DoubtFields::CauseText() const {
+std::string Doubt::CauseText() const {
   return place.line > 0 && count > 1 ? message + " (" + std::to_string(count) + " such lines)" : message;
 }
 
-std::string DoubtFields::Text() const {
+std::string Doubt::Text() const {
   return (place.file.empty() ? "" : PlaceText() + ": ") + CauseText() + " [" + code +
          (is_accepted ? "] (accepted)" : "]");
 }
 
-std::string DoubtFields::SubjectText() const {
+std::string Doubt::SubjectText() const {
   if (!subject.empty()) return subject;
   return code + (place.file.empty() ? "" : " " + PlaceText());
 }
@@ -134,7 +136,7 @@ std::string CheckDoubtCode(std::string_view code) {
 
 bool IsAccepted(std::span<const std::string> codes, std::string_view code) {
   const auto is_listed = [&](std::string_view one) { return std::ranges::find(codes, one) != codes.end(); };
-  const auto code_of = [](DoubtKind kind) { return kDoubtRows[static_cast<std::size_t>(kind)].code; };
+  const auto code_of = [](DoubtKind kind) { return DoubtRowOf(kind).code; };
   return is_listed(code) || std::ranges::any_of(kAdviceAndItsDoubt, [&](const auto& kinds) {
            return code == code_of(kinds.first) && is_listed(code_of(kinds.second));
          });

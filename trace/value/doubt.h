@@ -9,7 +9,6 @@
 #pragma once
 
 #include <cstdint>
-#include <initializer_list>
 #include <memory>
 #include <optional>
 #include <span>
@@ -33,35 +32,22 @@ enum class DoubtClass : std::uint8_t {
 // "doubt", "advice" or "note".
 [[nodiscard]] const char* NameOf(DoubtClass of_doubt);
 
-// The code of a doubt, such as "cut-off".
-struct DoubtCode : std::string {
-  DoubtCode() = default;
-  // NOLINTBEGIN(google-explicit-constructor): each may begin the braces of DoubtFields
-  DoubtCode(DoubtKind of_kind);
-  DoubtCode(std::string text) : std::string(std::move(text)) {}
-  DoubtCode(const char* text) : std::string(text) {}
-  // NOLINTEND(google-explicit-constructor)
-  using std::string::operator=;
+// Such as "cut-off".
+[[nodiscard]] std::string_view DoubtCode(DoubtKind kind);
 
- private:
-  friend struct DoubtFields;
-  bool is_of_kind_ = false;
-  bool is_note_ = false;
-  std::string_view cure_;
-};
+struct Doubt {
+  Doubt() = default;
+  Doubt(DoubtKind kind, Place where, std::string cause, std::string what = {});
+  // A doubt about the whole trace or specification.
+  Doubt(DoubtKind kind, std::string cause);
 
-// A doubt as an aggregate, which the library interface offers as file::ReadWarning. Its braces take the fields, or the
-// arguments of Doubt's constructors. In {kind, cause} the cause arrives as `place.file`, so `message` takes it from
-// there.
-struct DoubtFields {
-  DoubtCode code;
-  Place place;  // without a file: the doubt has no place
-  // The cause, in lower case and without a full stop.
-  std::string message = code.is_of_kind_ ? std::exchange(place.file, {}) : "";
-  std::string subject;                         // a short name of what was not checked; empty: the code and the place
-  bool is_note = code.is_note_;                // as its kind says; only a stored result may differ, so assign no other
-  std::string cure = std::string(code.cure_);  // what the user can do; that of its kind, unless it has a line to paste
-  bool is_accepted = false;                    // the user has accepted doubts of this kind, so it prevents no pass
+  std::string code;          // a stored result may have one that no kind has
+  Place place;               // without a file: the doubt has no place
+  std::string message;       // the cause, in lower case and without a full stop
+  std::string subject;       // a short name of what was not checked; empty: the code and the place
+  bool is_note = false;      // as its kind says; only a stored result may differ, so assign no other
+  std::string cure;          // what the user can do; that of its kind, unless it has a line to paste
+  bool is_accepted = false;  // the user has accepted doubts of this kind, so it prevents no pass
   // How many lines it stands for. If it has a line, that is the first of them, and the message leaves the number out.
   std::uint64_t count = 1;
   std::string key = {};  // tells it from others of its kind: the rule, the field or the comparison; may be empty
@@ -81,57 +67,15 @@ struct DoubtFields {
   // "cut-off run/a.jsonl:7"
   [[nodiscard]] std::string SubjectText() const;
 
-  friend bool operator==(const DoubtFields&, const DoubtFields&) = default;
-};
-
-struct Doubt : DoubtFields {
-  Doubt() = default;
-  Doubt(DoubtKind kind, Place where, std::string cause, std::string what = {});
-  // A doubt about the whole trace or specification.
-  Doubt(DoubtKind kind, std::string cause);
-  Doubt(DoubtFields fields) : DoubtFields(std::move(fields)) {}  // NOLINT(google-explicit-constructor)
-
   [[nodiscard]] Doubt WithKey(std::string its_key, std::uint64_t its_count = 1) &&;
   [[nodiscard]] Doubt WithCure(std::string its_cure) &&;
   // The same finding with the code, the class and the cure of another kind.
   [[nodiscard]] Doubt As(DoubtKind kind) const;
   // The note settled-guess, for a doubt on which the verdict was shown not to depend. Its key is the present code.
   [[nodiscard]] Doubt AsSettled() const;
+
+  friend bool operator==(const Doubt&, const Doubt&) = default;
 };
-
-// It only gives the base of the class below a type of its own.
-template <typename T>
-struct DoubtAllocator : std::allocator<T> {
-  using std::allocator<T>::allocator;
-};
-
-}  // namespace kelpie::trace
-
-// Programs bind references between Doubts, file::ReadWarnings and std::vector<Doubt>, so these are one type. Programs
-// also use that type as a std::vector<file::ReadWarning>, and this specialization adds what they need for that.
-template <>
-class std::vector<kelpie::trace::Doubt>  // NOLINT(cert-dcl58-cpp): it is for a type of this library
-    : public std::vector<kelpie::trace::Doubt, kelpie::trace::DoubtAllocator<kelpie::trace::Doubt>> {
-  using Fields = kelpie::trace::DoubtFields;
-  using Base = std::vector<kelpie::trace::Doubt, kelpie::trace::DoubtAllocator<kelpie::trace::Doubt>>;
-
- public:
-  using Base::Base;
-  using Base::push_back;
-  vector() = default;
-  // NOLINTBEGIN(google-explicit-constructor)
-  vector(std::initializer_list<kelpie::trace::Doubt> doubts) : Base(doubts) {}
-  vector(const std::vector<Fields>& fields) : Base(fields.begin(), fields.end()) {}
-  operator std::vector<Fields>() const { return {begin(), end()}; }
-  // NOLINTEND(google-explicit-constructor)
-  // For braces that name fields. It is a template, so that the constructors of Doubt take all others.
-  template <typename = void>
-  void push_back(Fields fields) {
-    emplace_back(std::move(fields));
-  }
-};
-
-namespace kelpie::trace {
 
 using Doubts = std::vector<Doubt>;
 
