@@ -195,11 +195,14 @@ Result<bool> TapeReader::Next() {
                .hint = "set TMPDIR to a folder on another disk"};
 }
 
+// The tape has written these bytes, so they need no check of bounds, and protozero's decoder is slower (README.md).
 std::uint64_t TapeReader::Number() {
-  const char* next = block_.data() + at_;
-  const std::uint64_t number = protozero::decode_varint(&next, block_.data() + block_.size());
-  at_ = next - block_.data();
-  return number;
+  std::uint64_t number = 0;
+  for (unsigned shift = 0;; shift += 7) {
+    const auto byte = static_cast<unsigned char>(block_[at_++]);
+    number |= std::uint64_t{byte & 0x7FU} << shift;
+    if (byte < 0x80U) return number;
+  }
 }
 
 std::string_view TapeReader::Text() {

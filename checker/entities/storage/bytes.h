@@ -46,7 +46,8 @@ class ByteWriter {
   [[gnu::always_inline]] void Number(std::uint64_t number) {
     if (size_ > buffer_.size() - protozero::max_varint_length) [[unlikely]]
       Flush();
-    size_ += protozero::add_varint_to_buffer(&buffer_[size_], number);
+    const std::size_t size = size_;  // read once: for the compiler, each stored byte may change the member
+    size_ = size + protozero::add_varint_to_buffer(&buffer_[size], number);
   }
 
   void Text(std::string_view text) {
