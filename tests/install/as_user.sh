@@ -32,7 +32,7 @@ compile() {
   ninja -C "$1"
   { ninja -C "$1" -t deps && ninja -C "$1" -t commands; } >"$1/inputs"
   if grep -F -e " $source/" -e "-I$source" -e " $build/" "$1/inputs"; then fail "$1 uses the checkout"; fi
-  if grep -F /protozero/ "$1/inputs"; then fail "$1 needs protozero"; fi
+  if [ "$variant" != fetch ] && grep -F /protozero/ "$1/inputs"; then fail "$1 needs protozero"; fi
 }
 
 test_tutorial() {
@@ -270,7 +270,8 @@ test_other_verbs() {
 }
 
 test_fetch() {
-  configure fetched fetch -DKELPIE_URL="file://$PWD/repository" -DPROTOZERO_INCLUDE_DIR=OFF
+  expect 1 libprotozero-dev configure fetched fetch -DKELPIE_URL="file://$PWD/repository" -DPROTOZERO_INCLUDE_DIR=OFF
+  configure fetched fetch -UPROTOZERO_INCLUDE_DIR
   compile fetch
   if grep -E -- '-Werror' fetch/inputs; then fail "the parent project gets -Werror"; fi
   if grep -iE '^(antlr|z3|rocksdb|gtest|benchmark|cpack|kelpie_(tests|werror))' fetch/CMakeCache.txt; then

@@ -13,10 +13,13 @@ type -P micromamba >/dev/null || { echo "skipped: micromamba is not on the PATH"
   cli11 cpp-expected howardhinnant_date nlohmann_json gmp zstd zlib fmt pugixml
 PATH=$prefix/bin:$PATH
 "x86_64-conda-linux-gnu-$compiler" --version
-# conda-forge has no protozero, and CMake must not find this machine's. Without optimisation the build takes half as long.
+# protozero's headers are this machine's, in a folder without its other headers.
+mkdir -p "$folder/protozero"
+ln -sfn /usr/include/protozero "$folder/protozero/protozero"
+# Without optimisation the build takes half as long.
 cmake -S "$source" -B "$build" -G Ninja -DCMAKE_CXX_COMPILER="x86_64-conda-linux-gnu-$compiler" -DCMAKE_PREFIX_PATH="$prefix" \
   -DCMAKE_CXX_FLAGS="-isystem $prefix/include" -DCMAKE_EXE_LINKER_FLAGS="-L$prefix/lib -Wl,-rpath,$prefix/lib" \
-  -DCMAKE_BUILD_TYPE=None -DKELPIE_TESTS=OFF -DKELPIE_BENCH=OFF -DKELPIE_WERROR=ON -DPROTOZERO_INCLUDE_DIR=OFF
+  -DCMAKE_BUILD_TYPE=None -DKELPIE_TESTS=OFF -DKELPIE_BENCH=OFF -DKELPIE_WERROR=ON -DPROTOZERO_INCLUDE_DIR="$folder/protozero"
 ninja -C "$build" -k 0 -j "$(nproc)" kelpie-checker
 
 cd "$source"
