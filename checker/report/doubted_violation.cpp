@@ -1,30 +1,22 @@
 #include "checker/report/doubted_violation.h"
 
 #include <algorithm>
-#include <array>
 #include <cstdint>
 #include <set>
 
 #include "checker/report/entity_report.h"
 #include "trace/value/accepted_doubts.h"
+#include "trace/value/doubt_kind.h"
 #include "trace/value/text.h"
 
 namespace kelpie::report {
 
 namespace {
 
-enum class Explains : std::uint8_t { kNone, kLater, kAny, kByOrder };
+using trace::Explains;
 
-constexpr std::array kExplainedByKind = {
-#define KELPIE_DOUBT(name, code, of_kind, explains, merge, cure) Explains::explains,
-#include "trace/value/doubt_kinds.def"
-#undef KELPIE_DOUBT
-};
-
-Explains ExplainedBy(const trace::Doubt& doubt) {
-  const std::optional<trace::DoubtKind> kind = trace::FindDoubtKind(doubt.code);
-  if (!kind || !doubt.prevents_pass(false)) return Explains::kNone;
-  const Explains of_kind = kExplainedByKind.at(static_cast<std::size_t>(*kind));
+Explains ViolationsExplainedBy(const trace::Doubt& doubt) {
+  const Explains of_kind = trace::ExplainedBy(doubt);
   const bool adds_orders = of_kind == Explains::kByOrder && (doubt.key == kTieKey || doubt.key == kEitherOrderKey);
   return adds_orders ? Explains::kNone : of_kind;
 }
@@ -66,7 +58,7 @@ std::optional<refine::LimitReached> FindExplainingDoubts(const refine::CheckResu
   std::set<std::string> codes;
   bool is_by_order = false;
   for (const trace::Doubt& doubt : doubts) {
-    const Explains explains = ExplainedBy(doubt);
+    const Explains explains = ViolationsExplainedBy(doubt);
     if (explains == Explains::kNone || trace::IsAccepted(accepted_codes, doubt.code)) continue;
     if (explains == Explains::kLater && FailsAboveGap(result, entities, doubt.place, is_older_part)) continue;
     codes.insert(doubt.code);

@@ -1,13 +1,13 @@
 #include "trace/diff/run_diff.h"
 
 #include <algorithm>
-#include <array>
 #include <deque>
 #include <map>
 #include <utility>
 
 #include "trace/diff/first_divergence.h"
 #include "trace/order/run_header.h"
+#include "trace/value/doubt_kind.h"
 
 namespace kelpie::trace::diff {
 
@@ -185,16 +185,7 @@ Result<RunDifference> CompareRuns(const std::vector<std::string>& left, const st
 int ExitOfComparison(bool is_equal, const file::ReadWarnings& warnings, bool is_strict) {
   if (is_equal) return file::ExitWithWarnings(0, warnings, is_strict);
   // What can explain a violation can explain a difference.
-  enum class Explains : std::uint8_t { kNone, kLater, kAny, kByOrder };
-  static constexpr std::array kExplains = {
-#define KELPIE_DOUBT(name, code, of_kind, explains, merge, cure) Explains::explains,
-#include "trace/value/doubt_kinds.def"
-#undef KELPIE_DOUBT
-  };
-  const auto may_make_difference = [](const Doubt& doubt) {
-    const std::optional<DoubtKind> kind = FindDoubtKind(doubt.code);
-    return doubt.prevents_pass(false) && kind && kExplains.at(static_cast<std::size_t>(*kind)) != Explains::kNone;
-  };
+  const auto may_make_difference = [](const Doubt& doubt) { return ExplainedBy(doubt) != Explains::kNone; };
   return std::ranges::any_of(warnings, may_make_difference) ? 2 : 1;
 }
 

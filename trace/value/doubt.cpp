@@ -16,13 +16,14 @@ namespace {
 struct DoubtRow {
   std::string_view code;
   DoubtClass of_kind;
+  Explains explains;
   DoubtMerge merge;
   std::string_view cure;
 };
 
 constexpr std::array kDoubtRows = {
 #define KELPIE_DOUBT(name, code, of_kind, explains, merge, cure) \
-  DoubtRow{code, DoubtClass::of_kind, DoubtMerge::merge, cure},
+  DoubtRow{code, DoubtClass::of_kind, Explains::explains, DoubtMerge::merge, cure},
 #include "trace/value/doubt_kinds.def"
 #undef KELPIE_DOUBT
 };
@@ -77,6 +78,11 @@ Doubt Doubt::As(DoubtKind kind) const { return Doubt(kind, place, message, subje
 Doubt Doubt::AsSettled() const { return As(DoubtKind::kSettledGuess).WithKey(code, count); }
 
 DoubtMerge MergeOf(DoubtKind kind) { return DoubtRowOf(kind).merge; }
+
+Explains ExplainedBy(const Doubt& doubt) {
+  const std::optional<DoubtKind> kind = FindDoubtKind(doubt.code);
+  return kind && doubt.prevents_pass(false) ? DoubtRowOf(*kind).explains : Explains::kNone;
+}
 
 bool Doubt::is(DoubtKind kind) const { return code == DoubtCode(kind); }
 

@@ -18,4 +18,10 @@ enum class DoubtMerge : std::uint8_t { kFirst, kSum, kAll, kEach };
 
 [[nodiscard]] DoubtMerge MergeOf(DoubtKind kind);
 
+// The column `explains` of doubt_kinds.def.
+enum class Explains : std::uint8_t { kNone, kLater, kAny, kByOrder };
+
+// Which violations or differences the doubt may have caused. kNone for advice, a note and an accepted doubt.
+[[nodiscard]] Explains ExplainedBy(const Doubt& doubt);
+
 }  // namespace kelpie::trace
