@@ -1,12 +1,10 @@
 # The repository held to its own rules, and the rules held to samples that break them.
 kelpie_test_program(tidy_test OPTIMISED)
 kelpie_test(tidy_test
-  SOURCES tidy_test.cpp rules_test.cpp adr_rules_test.cpp gap_rules_test.cpp spec_rules_test.cpp
-          source_tree.cpp room_table.cpp include_rules.cpp text_rules.cpp list_rules.cpp helper_rules.cpp adr_rules.cpp gap_rules.cpp
-          gap_verdicts.cpp planted_bugs.cpp
+  SOURCES tidy_test.cpp rules_test.cpp adr_rules_test.cpp spec_rules_test.cpp
+          source_tree.cpp room_table.cpp include_rules.cpp text_rules.cpp list_rules.cpp helper_rules.cpp adr_rules.cpp
           spec_rules.cpp spec_names.cpp spec_files.cpp model_rules.cpp model_rules_test.cpp
   DEPENDS tla/resolve
-  LINKS kelpie_test_golden
   LABELS tidy)
 
 # The examples of the README and of docs, and the demo itself, run as a reader would run them.

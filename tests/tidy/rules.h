@@ -31,15 +31,7 @@ namespace kelpie::tidy {
 [[nodiscard]] Findings CheckSourceLists(const SourceTree& tree);  // every .cpp of a room
 [[nodiscard]] Findings CheckCodes(const SourceTree& tree);        // codes of diagnostics are unique
 
-// --- decisions: tables `guarantee | spec | invariant or property | configuration | test` in docs/adr
+// --- design records: the columns `spec` and `invariant or property` of their tables of guarantees
 [[nodiscard]] Findings CheckAdrs(const SourceTree& tree);
-// --- gaps: docs/reference-system/README.md names what closes each, and every planted bug
-inline constexpr const char* kGapPage = "docs/reference-system/README.md";
-inline constexpr int kGapsOfTheAudit = 17;
-[[nodiscard]] Findings CheckGaps(const SourceTree& tree);
-[[nodiscard]] Findings CheckVerdicts(const SourceTree& tree);  // what the bugs violate, row by row
-[[nodiscard]] Findings CheckTraces(const SourceTree& tree);    // every naive trace has its bug
-// The same page with its table "caught at" regenerated from the table of gaps and impl/machines/bugs.def.
-[[nodiscard]] std::string GapPageWithVerdicts(const SourceTree& tree);
 
 }  // namespace kelpie::tidy

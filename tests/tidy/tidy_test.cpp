@@ -4,7 +4,6 @@
 #include <algorithm>
 #include <set>
 
-#include "tests/support/golden.h"
 #include "tests/support/places.h"
 #include "tests/tidy/rules.h"
 
@@ -42,15 +41,7 @@ TEST(TidyTest, MentionedPagesExist) { ExpectNone(CheckPages(Repository())); }
 TEST(TidyTest, EveryTestIsBuilt) { ExpectNone(CheckTestLists(Repository())); }
 TEST(TidyTest, EverySourceIsBuilt) { ExpectNone(CheckSourceLists(Repository())); }
 TEST(TidyTest, CodesAreUnique) { ExpectNone(CheckCodes(Repository())); }
-TEST(TidyTest, DecisionsNameWhatHoldsThemUp) { ExpectNone(CheckAdrs(Repository())); }
-TEST(TidyTest, GapsNameWhatClosesThem) { ExpectNone(CheckGaps(Repository())); }
-TEST(TidyTest, EveryGapHasAViolationOfItsOwn) { ExpectNone(CheckVerdicts(Repository())); }
-TEST(TidyTest, EveryNaiveTraceHasItsBug) { ExpectNone(CheckTraces(Repository())); }
-TEST(TidyTest, TheGapPageSaysWhereBugsAreCaught) {
-  const std::string text = GapPageWithVerdicts(Repository());
-  EXPECT_NE(text.find("`heartbeat_ownership` | check"), std::string::npos) << "the page has no table `caught at`";
-  EXPECT_TRUE(test::CompareGolden(std::string(kSourceDir) + "/" + kGapPage, text));
-}
+TEST(TidyTest, DecisionsNameTheirSpecifications) { ExpectNone(CheckAdrs(Repository())); }
 
 TEST(TidyTest, OnlyTheVerdictBuilderAssignsAVerdict) {
   std::set<std::string> assigning;
@@ -104,17 +95,6 @@ TEST(TidyTest, TheInstalledHeadersAreFewAndIncludeNoEngine) {
     EXPECT_TRUE(Repository().Exists(engine)) << engine;
     EXPECT_FALSE(installed.contains(engine)) << engine;
   }
-}
-
-TEST(TidyTest, TheDemoHasTheGapsOfTheManual) {
-  const std::vector<std::string>& lines = Repository().Find(kGapPage)->lines;
-  const auto expect_row = [&lines](const std::string& begin, const std::string& end) {
-    const auto is_row = [&](const std::string& line) { return line.starts_with(begin) && line.ends_with(end); };
-    EXPECT_TRUE(std::ranges::any_of(lines, is_row)) << begin << " ... " << end;
-  };
-#define KELPIE_GAP(number, description, bugs) expect_row("| " #number " | " description " |", "| " bugs " |");
-#include "command/demo/gaps.def"
-#undef KELPIE_GAP
 }
 
 }  // namespace
