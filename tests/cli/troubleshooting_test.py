@@ -1,6 +1,7 @@
 """Each message that docs/troubleshooting.md explains is one that Kelpie prints."""
 
 import re
+import shlex
 import unittest
 from pathlib import Path
 
@@ -10,6 +11,7 @@ from logs.real_logs_test import TURNS, spec
 
 SOURCE = Path(__file__).resolve().parents[2]
 TUTORIAL = dict(re.findall(r" as `([\w.]+)`:\n\n```\w*\n(.*?)```", (SOURCE / "docs/tutorial.md").read_text(), re.S))
+SEARCH = shlex.quote(str(SOURCE / "docs/search"))
 CHECK = "check office.log --map OfficeLog.tla"
 INIT = "init office.log --spec Tickets.tla"
 RACE = [{"node": node, "action": action, "args": ["ann", 1]} for node, action in (("z", "Reserve"), ("a", "Pay"))]
@@ -38,7 +40,7 @@ CASES = [
     ("check run --map OfficeLog.tla", ("OfficeLog.cfg", "100", "99")),
     ("check run/a.log run/b.log --map OfficeLog.tla",),
     ("check - --spec Tickets.tla",),
-    (f"check {SOURCE}/docs/search/leavers.jsonl --spec {SOURCE}/docs/search/Crew.tla --max-frontier 100",),
+    (f"check {SEARCH}/leavers.jsonl --spec {SEARCH}/Crew.tla --max-frontier 100",),
     ("check --project missing.toml",),
     ("check --project away.toml",),
     ("check --junit run/a.log run/b.log --map OfficeLog.tla",),
@@ -71,7 +73,7 @@ class Troubleshooting(EvidenceTest):
             "tied/b.log": "2025-03-01 09:00:00 payment taken buyer=ann seats=1\n",
             ".git": "", "away.toml": '[report]\njunit = "../report.xml"\n',
             "missing.toml": '[[check]]\nname = "runs"\ntraces = "head/*/"\n'})
-        done = run_verb(self.folder, *command.split(), input=json_lines(RACE))
+        done = run_verb(self.folder, *shlex.split(command), input=json_lines(RACE))
         return done.stdout + done.stderr
 
     def test_each_message_is_printed(self):

@@ -36,8 +36,8 @@ function(kelpie_fuzz name)
     # What an earlier run found would change what this one does.
     set(arguments -max_len=2048 -timeout=20 -rss_limit_mb=2048 -print_final_stats=1
       -artifact_prefix=${CMAKE_CURRENT_BINARY_DIR}/ ${dict} ${found} ${corpus})
-    list(JOIN arguments " " arguments)
-    set(run "rm -rf ${found} && mkdir -p ${found} && exec $<TARGET_FILE:${program}> ${arguments}")
+    list(JOIN arguments "' '" arguments)
+    set(run "rm -rf '${found}' && mkdir -p '${found}' && exec '$<TARGET_FILE:${program}>' '${arguments}'")
     add_test(NAME ${program}_smoke COMMAND sh -c "${run} -seed=1 -runs=${ARG_RUNS}")
     set_tests_properties(${program}_smoke PROPERTIES LABELS "${labels}" TIMEOUT 2400
       ENVIRONMENT "${kelpie_sanitizer_environment}")

@@ -1,6 +1,7 @@
 """The seeds on which a law is tested. seeds.h describes the variables of the environment that choose them."""
 
 import os
+import shlex
 import sys
 import unittest
 from collections.abc import Callable
@@ -25,8 +26,10 @@ def for_each_seed(test: unittest.TestCase, count: int, law: Callable[[int], None
         try:
             law(seed)
         except Exception:
-            paths = (f"{name}={os.environ[name]}" for name in ("KELPIE_BIN", "PYTHONPATH") if name in os.environ)
-            print(f"replay: KELPIE_SEED={seed}", *paths, "python3", sys.argv[0], test.id().partition(".")[2])
+            paths = (f"{name}={shlex.quote(os.environ[name])}" for name in ("KELPIE_BIN", "PYTHONPATH")
+                     if name in os.environ)
+            print(f"replay: KELPIE_SEED={seed}", *paths, "python3", shlex.quote(sys.argv[0]),
+                  test.id().partition(".")[2])
             raise
         if cpu_seconds() >= end:
             break

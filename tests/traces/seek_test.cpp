@@ -178,7 +178,7 @@ TEST(Seek, CannotGoBackInAPipe) {
   // A file that is no file on a disk is read through.
   const std::vector<Event> events = MixedEvents(5);
   dir.Write("u", test::FileOf(Format::kKtrace, {}, events));
-  ASSERT_EQ(std::system(("mkfifo " + path + " && (cat " + dir.File("u") + " > " + path + " &)").c_str()), 0);
+  ASSERT_EQ(std::system(("mkfifo '" + path + "' && (cat '" + dir.File("u") + "' > '" + path + "' &)").c_str()), 0);
   EXPECT_EQ(From(path, Number(4)), Tail(events, 3));
 }
 

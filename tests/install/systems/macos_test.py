@@ -39,8 +39,9 @@ def compiler(folder):
         capture_output=True,
         text=True,
     ).stderr
-    options = re.findall(r" (-target \S+|-isystem \S+|-D\S+|-nostdinc\S*)", printed)
-    return [str(zig), "clang", "--driver-mode=g++", "-fsyntax-only", *" ".join(options).split()]
+    # The paths are not quoted there, so one ends where the next option begins.
+    options = re.findall(r" (?:(-target) (\S+)|(-isystem) (.+?)(?= -)|(-D\S+|-nostdinc\S*))", printed)
+    return [str(zig), "clang", "--driver-mode=g++", "-fsyntax-only", *(word for one in options for word in one if word)]
 
 
 def link_library_headers(folder):
