@@ -1,7 +1,6 @@
 """Adapters that cannot start, die, hang or break the protocol; and that none of their processes is left."""
 import os
 import pty
-import shutil
 import signal
 import subprocess
 import time
@@ -9,6 +8,7 @@ import unittest
 from pathlib import Path
 
 from drive_fixture import CHECKER, DriveTest, shrunk
+from time_limits import HANG, on_adapter_clock
 
 HELLO = '{"format": "kelpie.drive/1", "inputs": {"Read": []}}'
 
@@ -22,19 +22,8 @@ class FaultsTest(DriveTest):
         for part in parts:
             self.assertIn(part, text)
 
-    def time_out(self, has_answered, *options):
-        """The text of a drive that ends at a short --timeout. That limit also applies to the adapter's start, so on a
-        slow machine it is raised until the adapter has answered in time."""
-        for seconds in 0.3, 3, 30:
-            shutil.rmtree(self.root / "out", ignore_errors=True)
-            text = self.text(2, "--timeout", seconds, "--out", "out", *options)
-            if has_answered():
-                return text
-        self.fail(f"the adapter never answered\n{text}")
-
-    def saved(self, name):
-        path = self.root / "out" / name
-        return path.read_text() if path.exists() else ""
+    def time_out(self, *options):
+        return self.text(2, "--timeout", 0.3, "--out", "out", *options)
 
     def test_an_adapter_that_cannot_start(self):
         self.command = ["./missing"]
@@ -66,6 +55,7 @@ class FaultsTest(DriveTest):
                         read second; echo '{{"args": {{"v": 1}}}}'; echo {{}}; cat >/dev/null""")
         self.assert_says(3, [], "answers no request")
 
+    @on_adapter_clock
     def test_a_slow_second_answer_is_no_violation_either(self):
         self.script(f"""echo '{HELLO}'; read init; echo {{}}; read first; echo '{{"args": {{"v": 0}}}}'
                         read second; echo '{{"args": {{"v": 1}}}}'; sleep 0.5; echo {{}}; cat >/dev/null""")
@@ -95,17 +85,20 @@ class FaultsTest(DriveTest):
         self.script(f"echo '{HELLO}'; sleep 100 & read line; kill -SEGV $$")
         self.assertIn("signal 11", self.violation()["failure"]["adapter_exit"])
 
+    @on_adapter_clock
     def test_a_hang_is_inconclusive_and_the_run_is_kept(self):
-        for start in "", "sleep 0.5;":
-            self.script(f"{start} echo '{HELLO}'; read line; echo {{}}; sleep 100")
-            text = self.time_out(lambda: '"Read"' in self.saved("run.jsonl"))
-            self.assertIn("--timeout", text)
-            self.assertIn("flush", text)
-            self.assertEqual(self.events("out/run.jsonl")[-1]["outcome"], "unknown")
+        self.script(f"echo '{HELLO}'; read init; echo {{}}; read first; {HANG}")
+        text = self.time_out()
+        self.assertIn("--timeout", text)
+        self.assertIn("flush", text)
+        last = self.events("out/run.jsonl")[-1]
+        self.assertEqual((last["input"]["action"], last["outcome"]), ("Read", "unknown"))
 
+    @on_adapter_clock
     def test_floods_have_limits(self):
-        self.script(f"echo '{HELLO}'; yes chatter")
-        self.assertIn("| chatter", self.time_out(lambda: "chatter" in self.saved("adapter.log"), "--max-log", 1000))
+        # No pipe holds the first part, so the checker reads some of it before its time is over.
+        self.script(f"echo '{HELLO}'; read init; yes chatter | head -n 200000; {HANG} & yes chatter")
+        self.assertIn("| chatter", self.time_out("--max-log", 1000))
         self.assertLess((self.root / "out/adapter.log").stat().st_size, 1100)
         self.script(f"echo '{HELLO}'; yes | tr -d '\\n'")
         self.assert_says(3, ["--max-line", 100000], "longer than 100000 bytes", "--max-line")

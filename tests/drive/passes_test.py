@@ -4,6 +4,7 @@ import re
 import unittest
 
 from drive_fixture import COUNTER, COUNTER_INPUTS, DriveTest, shrunk
+from time_limits import HANG, on_adapter_clock
 
 WAITERS = r"""
     VARIABLE state
@@ -124,12 +125,12 @@ class PassesTest(DriveTest):
         self.assertEqual(len(result["further_failures"]), 1)
         self.text(1, "--replay", "out/shrunk-2.jsonl")
 
+    @on_adapter_clock
     def test_a_hang_is_shrunk(self):
-        self.counter("if action == 'Reset' and s.n == 3: time.sleep(1000)")
-        for seconds in 2, 30:  # the limit also applies to the start of the adapter
-            result = self.drive(2, "--timeout", seconds, "--depth", 8)
-            if result["failure"] and result["failure"]["confirmed"]:
-                break
+        self.counter(f"if action == 'Reset' and s.n == 3: os.system({HANG!r})")
+        # --max-shrink also sets the time for shrinking, of which a hang takes any amount.
+        result = self.drive(2, "--timeout", 2, "--depth", 8, "--max-shrink", 10**8)
+        self.assertTrue(result["failure"]["confirmed"])
         self.assertEqual(shrunk(result)[-1], "Reset")
         self.assertEqual({text.split()[0] for text in shrunk(result)[:-1]}, {"Add"})
         self.assertLess(result["failure"]["shrunk_inputs"], result["failure"]["inputs"])

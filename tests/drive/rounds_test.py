@@ -7,7 +7,7 @@ import textwrap
 import unittest
 
 from drive_fixture import COUNTER_BODY, COUNTER_INPUTS, DriveTest, shrunk
-from time_limits import with_enough_time
+from time_limits import HANG, TENTH_OF_A_SECOND, on_adapter_clock
 
 SCHEDULER = """
 import json, os, random, sys, time, types
@@ -259,14 +259,14 @@ class RoundsTest(DriveTest):
         self.write("Spec.cfg", "INIT Init\nNEXT Next")
         self.assertIn("no SPECIFICATION with WF or SF", self.text(2, "--runs", 4))
 
-    @with_enough_time(1)
-    def test_a_lost_wake_up_is_a_violation_after_the_timeout(self, seconds):
-        self.lock(["first = s.holder", "while first: yield WAIT"], "time.sleep(0 if history else 0.02)")
-        result = self.drive(1, "--timeout", seconds, "--out", "out")
+    @on_adapter_clock
+    def test_a_lost_wake_up_is_a_violation_after_the_timeout(self):
+        self.lock(["first = s.holder", "while first: yield WAIT"], f"history or os.system({TENTH_OF_A_SECOND!r})")
+        result = self.drive(1, "--timeout", 1, "--out", "out")
         self.assertEqual(sorted(text.split()[0] for text in shrunk(result)), ["Lock", "Lock", "Unlock"])
         remark = "a call of Lock stayed open beyond --timeout"
         self.assertIn(remark, self.kelpie(1, "check", "out/shrunk.jsonl", "--spec", "Spec.tla"))
-        self.assertIn(remark, self.text(1, "--timeout", seconds, "--replay", "out/shrunk.jsonl"))
+        self.assertIn(remark, self.text(1, "--timeout", 1, "--replay", "out/shrunk.jsonl"))
         self.lock(["while s.holder: yield WAIT"])
         self.text(0, "--replay", "out/shrunk.jsonl")
 
@@ -309,12 +309,12 @@ class RoundsTest(DriveTest):
         result = self.violation()
         self.assertEqual((result["failure"]["adapter_exit"], len(shrunk(result))), ("exit code 5", 2))
 
-    @with_enough_time(2)
-    def test_a_silent_adapter_is_inconclusive_but_a_call_that_hangs_is_a_violation(self, seconds):
-        self.counter(after_round="time.sleep(100)")
-        self.assertEqual(self.drive(2, "--timeout", seconds, "--max-shrink", 0)["limit"]["name"], "timeout")
-        self.counter("while clients: yield WAIT", after_round="time.sleep(0.02)")
-        self.assertIn("stayed open beyond --timeout", self.text(1, "--timeout", seconds, "--max-shrink", 0))
+    @on_adapter_clock
+    def test_a_silent_adapter_is_inconclusive_but_a_call_that_hangs_is_a_violation(self):
+        self.counter(after_round=f"os.system({HANG!r})")
+        self.assertEqual(self.drive(2, "--timeout", 1, "--max-shrink", 0)["limit"]["name"], "timeout")
+        self.counter("while clients: yield WAIT", after_round=f"os.system({TENTH_OF_A_SECOND!r})")
+        self.assertIn("stayed open beyond --timeout", self.text(1, "--timeout", 1, "--max-shrink", 0))
 
     def test_bad_histories(self):
         for change, part in (("answer = {}", "has no history"), ("history.reverse()", "return before its call"),

@@ -6,18 +6,31 @@ import resource
 import subprocess
 import sys
 import tempfile
+import unittest
 from unittest import mock
 
-FACTORS = 1, 5, 25
-
-CPU_CLOCK = """
+# With the macro TICKS, the steady clock shows the size of that file, at 10 ms a byte. Otherwise it shows the CPU time.
+CLOCK = """
 #include <errno.h>
 #include <pthread.h>
+#include <stdlib.h>
+#include <sys/stat.h>
 #include <sys/syscall.h>
 #include <time.h>
 #include <unistd.h>
 
+#ifdef TICKS
+__attribute__((constructor)) static void leave_children_alone(void) { unsetenv("LD_PRELOAD"); }
+#endif
+
 int clock_gettime(clockid_t clock, struct timespec* now) {
+#ifdef TICKS
+  struct stat file;
+  if (clock == CLOCK_MONOTONIC && stat(TICKS, &file) == 0) {
+    *now = (struct timespec){1 + file.st_size / 100, file.st_size % 100 * 10000000};
+    return 0;
+  }
+#endif
   return syscall(SYS_clock_gettime, clock == CLOCK_MONOTONIC ? CLOCK_PROCESS_CPUTIME_ID : clock, now);
 }
 
@@ -36,46 +49,45 @@ int pthread_cond_clockwait(pthread_cond_t* condition, pthread_mutex_t* mutex, cl
 }
 """
 
+# Shell commands for an adapter under `on_adapter_clock`. It must have read a request that it has not yet answered.
+TENTH_OF_A_SECOND = 'printf %10s >>"$ADAPTER_TICKS"'
+HANG = 'while :; do printf %1000s >>"$ADAPTER_TICKS"; sleep 0.01; done'
+
+needs_preload = unittest.skipUnless(sys.platform == "linux", "the clock needs LD_PRELOAD")
+
+
+def build_clock(folder, *options):
+    """Returns the variables with which a program uses it."""
+    library = os.path.join(folder, "clock.so")
+    subprocess.run(["cc", "-shared", "-fPIC", *options, "-o", library, "-xc", "-"], input=CLOCK, text=True, check=True)
+    # The address sanitizer refuses to start behind another library, unless it has this option.
+    return {"LD_PRELOAD": library, "ASAN_OPTIONS": "verify_asan_link_order=0:" + os.environ.get("ASAN_OPTIONS", "")}
+
 
 def on_cpu_clock(seconds):
     """For a test of --seconds, which takes the limit as an argument.
 
-    On Linux, the steady clock of each program that the test starts advances only while that program computes.
+    The steady clock of each program that the test starts advances only while that program computes.
     """
     def decorate(test):
+        @needs_preload
         @functools.wraps(test)
         def run(self):
-            with tempfile.TemporaryDirectory() as folder:
-                library = os.path.join(folder, "cpu_clock.so")
-                subprocess.run(["cc", "-shared", "-fPIC", "-o", library, "-xc", "-"], input=CPU_CLOCK, text=True,
-                               check=True)
-                # The address sanitizer refuses to start behind another library, unless it has this option.
-                sanitizer = "verify_asan_link_order=0:" + os.environ.get("ASAN_OPTIONS", "")
-                with mock.patch.dict(os.environ, LD_PRELOAD=library, ASAN_OPTIONS=sanitizer):
-                    test(self, str(seconds))
-        return run
-    return decorate if sys.platform == "linux" else with_enough_time(seconds)
-
-
-def with_enough_time(seconds):
-    """For a test of a limit on waiting, such as --timeout, which must get somewhere before the limit.
-
-    The test takes the limit as an argument. If it fails, it starts again with a longer one. It must not use subTest,
-    which records a failure at once.
-    """
-    def decorate(test):
-        @functools.wraps(test)
-        def run(self):
-            for factor in FACTORS[:-1]:
-                try:
-                    return test(self, str(factor * seconds))
-                except (AssertionError, LookupError, TypeError) as error:  # also a field that is missing or null
-                    print(f"  {test.__name__} starts again, after a limit of {factor * seconds} s: {error!r:.300}")
-                    self.doCleanups()
-                    self.setUp()
-            return test(self, str(FACTORS[-1] * seconds))
+            with tempfile.TemporaryDirectory() as folder, mock.patch.dict(os.environ, build_clock(folder)):
+                test(self, str(seconds))
         return run
     return decorate
+
+
+def on_adapter_clock(test):
+    """For a DriveTest of --timeout: the checker's steady clock stands still, except when the adapter advances it."""
+    @needs_preload
+    @functools.wraps(test)
+    def run(self):
+        with tempfile.NamedTemporaryFile() as ticks, tempfile.TemporaryDirectory() as folder:
+            self.environment.update(build_clock(folder, f'-DTICKS="{ticks.name}"'), ADAPTER_TICKS=ticks.name)
+            test(self)
+    return run
 
 
 def limit_cpu(seconds):
