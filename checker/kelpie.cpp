@@ -130,10 +130,11 @@ void NoteIndependentIds(TraceResult& checked) {
 
 TraceResults CheckOneTrace(const std::string& trace, const CheckOptions& options) {
   if (std::optional<TraceResult> by_entity = entities::CheckIfDeclared(trace, options)) {
-    if (by_entity->entities) refine::DoubtOpenObligations(by_entity->result, by_entity->entities->counts.pending);
+    if (by_entity->entities)
+      refine::DoubtOpenObligations(by_entity->result, by_entity->entities->counts.pending, options.follow);
     return {std::move(*by_entity)};
   }
-  TraceResults results = driver::CheckTraceAndObligations(trace, options);
+  TraceResults results = driver::CheckTrace(trace, options, driver::LastStep::kDoubtObligations);
   driver::AddConstantRepairs(trace, options, results);
   std::ranges::for_each(results, NoteIndependentIds);
   return results;
@@ -307,8 +308,12 @@ Result<TraceResults> CheckTraces(const std::vector<std::string>& traces, const C
   return RunGuarded<TraceResults>([&] {
     TraceResults results = CheckInParallel(traces, options);
     for (TraceResult& checked : results) {
+      checked.is_followed = options.follow;
       WeighDoubts(options, checked);
+      const bool may_refuse_shard = checked.unknown && checked.entities && checked.entities->shard;
+      const auto of_shard = may_refuse_shard ? std::make_shared<const TraceResult>(checked) : nullptr;
       driver::RefuseUnknownLines(checked);
+      if (!checked.entities) checked.refused_shard = of_shard;
     }
     return results;
   });
@@ -492,9 +497,10 @@ Result<ExploreResult> Explore(const Spec& spec, const ExploreOptions& options) {
         !report.emplace(names, options.stuck, eval_options).error().empty())
       return Failure(report->error());
     names.diagnostics = spec.warnings;
-    driver::ExplorationAudit audit(
-        std::move(names),
-        {options.check_deadlock, options.is_strict, !options.checkpoint.resume.empty(), quiet, watcher}, missing);
+    driver::ExplorationAudit audit(std::move(names),
+                                   {options.check_deadlock, options.is_strict, !options.checkpoint.resume.empty(),
+                                    quiet, watcher, options.check_liveness && !options.replay},
+                                   missing);
     eval::Evaluator evaluator(spec.program, {}, eval_options);
     const Clock::time_point begin = Clock::now();
     ExploreResult explored;
@@ -543,6 +549,14 @@ Result<InductionResult> CheckInductive(const Spec& spec, const InductionOptions&
       for (const program::Invariant& invariant : program.invariants) add(invariant.name, invariant.expr);
       if (conjuncts.empty())
         return Failure("--inductive: the model has no invariant; name a predicate: --inductive TypeOK");
+    }
+    induction.doubts =
+        driver::FindDoubtsOfDefinitions(program, spec.warnings, WarningsOf(program, false), *spec.sources);
+    trace::AcceptDoubts(options.accepted_doubts, induction.doubts);
+    if (trace::PreventsPass(induction.doubts, false)) {
+      induction.result.kind = symbolic::InductionResult::Kind::kInconclusive;
+      induction.result.incomplete.emplace().reason = "the definitions may not be those that you meant";
+      return induction;
     }
     eval::Evaluator evaluator(spec.program, {}, EvalOptionsOf(options.evaluation));
     symbolic::SolverCounts counts;

@@ -233,6 +233,7 @@ using ExploreResult = report::Exploration;
 struct InductionOptions {
   std::vector<std::string> predicates;  // names of state predicates; empty: the invariants of the model
   EvaluationOptions evaluation;
+  std::vector<std::string> accepted_doubts = {};  // --accept-doubt
 };
 
 using InductionResult = report::Induction;

@@ -121,6 +121,16 @@ class EntityMerger {
     return json;
   }
 
+  // After Finish: whether one call would keep this result, if the event `index` were its first unknown line.
+  [[nodiscard]] bool StandsBefore(std::uint64_t index) const {
+    if (result_.verdict != Verdict::kViolates) return result_.verdict >= Verdict::kEvaluation;
+    // Any line may do the work that a liveness property waits for, so only a rejected line counts.
+    return std::ranges::any_of(entities_.causes, [&](const EntityCause& cause) {
+      return cause.verdict == Verdict::kViolates && !cause.is_accepted && cause.first.index < index &&
+             !examples_.at(cause.title)->at("check").at("explanations").empty();
+    });
+  }
+
  private:
   static const Json& ShardField(const Json& check, const char* name) {
     return check.at("entities").at("shard").at(name);
@@ -379,13 +389,30 @@ class EntityMerger {
 
 Expected<Json> MergeEntityChecks(const std::vector<ResultFile>& parts, bool has_base_coverage,
                                  std::string& current_file) {
-  if (const Json* const error = FindFirstError(parts)) return *error;
-  EntityMerger merger(parts, has_base_coverage);
-  for (const ResultFile& part : parts) {
+  const Json* const error = FindFirstError(parts);
+  // A shard refuses an unknown line without knowing that another one has a violation before it.
+  std::vector<ResultFile> unrefused = error != nullptr ? parts : std::vector<ResultFile>();
+  std::uint64_t first_unknown = UINT64_MAX;
+  for (ResultFile& part : unrefused) {
+    if (!part.json.at("entities").is_null()) continue;
+    if (!part.json.contains("refused_shard")) return *error;
+    current_file = part.path;
+    first_unknown = std::min(first_unknown, CountField(part.json.at("refused_shard"), "first_other_event"));
+    Json check = part.json.at("refused_shard").at("check");
+    CopyFields(part.json, {"name", "inputs", "replay"}, check);
+    part.json = std::move(check);
+  }
+  const std::vector<ResultFile>& checks = error != nullptr ? unrefused : parts;
+  EntityMerger merger(checks, has_base_coverage);
+  for (const ResultFile& part : checks) {
     current_file = part.path;
     merger.Add(part.json);
   }
-  return merger.Verify().map([&] { return merger.Finish(); });
+  return merger.Verify().map([&] {
+    Json merged = merger.Finish();
+    if (error != nullptr && !merger.StandsBefore(first_unknown)) merged = *error;
+    return merged;
+  });
 }
 
 }  // namespace kelpie::ci

@@ -226,7 +226,7 @@ int PrintInduction(const Spec& spec, const ExploreArguments& o, std::ostream& ou
   if (!o.junit.empty()) err << "warning: --junit is not written with --inductive\n";
   if (!o.html.empty()) err << "warning: --html is not written with --inductive\n";
   if (!o.graph_form.empty()) err << "warning: --dump-graph is not written with --inductive\n";
-  InductionOptions options{.evaluation = o.explore.evaluation};
+  InductionOptions options{.evaluation = o.explore.evaluation, .accepted_doubts = o.explore.accepted_doubts};
   if (!o.inductive.empty()) options.predicates = trace::SplitAt(o.inductive + ",", ',');
   const auto induction = CheckInductive(spec, options);
   if (!induction) return ReportError(induction.error(), err);

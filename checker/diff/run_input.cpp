@@ -105,7 +105,7 @@ Result<void> RunInput::ReadAsCheck() {
   options.budget.is_vacuity_wanted = false;
   options.budget.orders.keeps_order = true;
   // This check refuses no unknown line, and so finds the order despite them.
-  const report::CheckCase checked = std::move(driver::CheckTraceAndObligations(path_, options).front());
+  const report::CheckCase checked = std::move(driver::CheckTrace(path_, options, driver::LastStep::kNone).front());
   if (const auto& orders = checked.result.orders; orders && checked.result.verdict == refine::Verdict::kConforms) {
     const auto is_event = [](const refine::OrderedEvent& one) {
       return one.kind == refine::OrderedEvent::Kind::kEvent;

@@ -23,6 +23,7 @@ kelpie_room(checker/driver
           reading/log_gaps.cpp reading/declarations.cpp reading/first_lines.cpp
           log/time_format.cpp reading/finished_log.cpp model/formula_doubts.cpp model/missing_keys.cpp
           model/omitted_steps.cpp model/misspelt_strings.cpp
+          files/accounted_files.cpp log/trace_structure.cpp
           files/late_start.cpp files/settled_paths.cpp files/unfinished_line.cpp files/unread_files.cpp
   DEPENDS checker/load checker/os checker/report checker/recheck trace/order trace/io)
 # Howard Hinnant's date: one header, which no installed header includes.

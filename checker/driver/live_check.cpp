@@ -55,7 +55,8 @@ void LiveCheck::Watch(const CheckOptions& options) {
   bool is_violated = false;
   try {
     Following following([this] { WaitForEvent(); });
-    is_violated = std::ranges::any_of(FollowTrace(path_, options, following), Violates, &report::CheckCase::result);
+    is_violated = std::ranges::any_of(CheckTrace(path_, options, LastStep::kNone, &following), Violates,
+                                      &report::CheckCase::result);
   } catch (const refine::Disagreement&) {
     disagreement_ = std::current_exception();
   } catch (const std::exception& error) {

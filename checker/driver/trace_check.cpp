@@ -137,8 +137,6 @@ void AddRepairs(const CheckOptions& options, Attempt& attempt) {
   }
 }
 
-std::vector<CheckCase> CheckTraceWithoutRefusal(const std::string& path, const CheckOptions& options);
-
 // Another order, or hidden steps, may meet the obligations that are open in the behavior that was found. Only a search
 // that knows of the end looks for those.
 void CloseObligations(const std::string& path, const CheckOptions& options, Attempt& attempt) {
@@ -155,7 +153,7 @@ void CloseObligations(const std::string& path, const CheckOptions& options, Atte
       CheckOptions with_end = ForVerdictOnly(options);
       with_end.keeps_going = options.keeps_going;
       with_end.budget.assumes_end = true;
-      ended = CheckTraceWithoutRefusal(path, with_end);
+      ended = CheckTrace(path, with_end, LastStep::kNone);
     }
     const auto is_met = [](const auto& one) { return one.status == liveness::LivenessStatus::kSatisfied; };
     if (i >= ended.size() || !Conforms(ended[i].result) || !std::ranges::all_of(ended[i].result.liveness, is_met))
@@ -167,8 +165,12 @@ void CloseObligations(const std::string& path, const CheckOptions& options, Atte
   }
 }
 
-std::vector<CheckCase> CheckInput(const std::string& path, const CheckOptions& options, Following* following,
-                                  bool weighs_obligations = false) {
+}  // namespace
+
+std::vector<CheckCase> CheckTrace(const std::string& path, const CheckOptions& options, LastStep last,
+                                  Following* following) {
+  std::optional<Following> with_signals;
+  if (options.follow && following == nullptr) following = &with_signals.emplace();
   const auto begin = std::chrono::steady_clock::now();
   const Engine engine = WholeLogEngine();
   Attempt attempt = Settle(engine, path, options, following);
@@ -176,7 +178,7 @@ std::vector<CheckCase> CheckInput(const std::string& path, const CheckOptions& o
     NoteSlowFormula(attempt.sides[i], attempt.cases[i].seconds, attempt.cases[i]);
   AddExactWriters(engine, attempt);
   AddDivergences(attempt);
-  if (weighs_obligations) {
+  if (last == LastStep::kDoubtObligations) {
     CloseObligations(path, options, attempt);
     ListUnknownLines(attempt);
   }
@@ -191,43 +193,20 @@ std::vector<CheckCase> CheckInput(const std::string& path, const CheckOptions& o
   for (CheckCase& one : attempt.cases) {
     one.seconds = spent.count();
     if (spent <= kSlowAfter) one.slow_formula.reset();
+    if (last == LastStep::kRefuseUnknownLines) RefuseUnknownLines(one);
+    if (last == LastStep::kDoubtObligations && options.at == 0) refine::DoubtOpenObligations(one.result, 0, options.follow);
   }
   return std::move(attempt.cases);
 }
 
-std::vector<CheckCase> CheckTraceWithoutRefusal(const std::string& path, const CheckOptions& options) {
-  std::optional<Following> following;
-  return CheckInput(path, options, options.follow ? &following.emplace() : nullptr);
-}
-
-std::vector<CheckCase> WithRefusals(std::vector<CheckCase> cases) {
+std::vector<CheckCase> CheckTraceAsDeclared(const std::string& path, const CheckOptions& options) {
+  std::vector<CheckCase> cases = CheckTraceAs({path}, options);
   std::ranges::for_each(cases, RefuseUnknownLines);
   return cases;
 }
 
-}  // namespace
-
-std::vector<CheckCase> CheckTraceAsDeclared(const std::string& path, const CheckOptions& options) {
-  return WithRefusals(CheckTraceAs({path}, options));
-}
-
 std::vector<CheckCase> CheckTraceAs(const Reading& reading, const CheckOptions& options) {
   return RunEngine(WholeLogEngine(), reading, options).cases;
-}
-
-std::vector<CheckCase> CheckTrace(const std::string& path, const CheckOptions& options) {
-  return WithRefusals(CheckTraceWithoutRefusal(path, options));
-}
-
-std::vector<CheckCase> CheckTraceAndObligations(const std::string& path, const CheckOptions& options) {
-  std::optional<Following> following;
-  std::vector<CheckCase> cases = CheckInput(path, options, options.follow ? &following.emplace() : nullptr, true);
-  for (std::size_t i = 0; options.at == 0 && i < cases.size(); ++i) refine::DoubtOpenObligations(cases[i].result, 0);
-  return cases;
-}
-
-std::vector<CheckCase> FollowTrace(const std::string& path, const CheckOptions& options, Following& following) {
-  return CheckInput(path, options, &following);
 }
 
 }  // namespace kelpie::driver

@@ -5,5 +5,5 @@ kelpie_room(checker/entities
           result/entity_result.cpp entity_check.cpp partition.cpp hidden_counts.cpp failed_entities.cpp
           regions/region_graph.cpp regions/region_search.cpp time/clock_cuts.cpp time/tick_action.cpp lifecycle.cpp
           time/timekeeper.cpp time/pending_ticks.cpp time/late_lines.cpp unborn_entity.cpp storage/partition_codec.cpp
-          group_variables.cpp parked_groups.cpp
+          group_variables.cpp parked_groups.cpp result/late_entities.cpp
   DEPENDS checker/driver)

@@ -12,6 +12,7 @@
 #include "checker/driver/repeat/repeated_check.h"
 #include "checker/entities/entity_pass.h"
 #include "checker/entities/result/entity_result.h"
+#include "checker/entities/result/late_entities.h"
 #include "checker/observe/mapping/mapping_declarations.h"
 #include "checker/program/formula_parts.h"
 #include "checker/refine/verdict_builder.h"
@@ -148,7 +149,9 @@ report::CheckCase CheckEntities(driver::TraceInput& input, driver::EventStream& 
   EntityPass pass(setup, input, events, side, following);
   const PassResult result = pass.Run();
   input.KeepRotatedParts();
-  report::CheckCase c = MakeResult({setup, input, events, pass.findings(), result}, side);
+  const FinishedPass finished{setup, input, events, pass.findings(), result};
+  report::CheckCase c = MakeResult(finished, side);
+  DoubtLateEntities(finished, input, c);
   side.c.sources = sources;  // the result has taken them
   driver::KeepUnknownLines(result.tally.unknown, side, c);
   attempt.open_choices = side.mapping->audit().open_choices();

@@ -51,6 +51,16 @@ std::string FindUnreadPart(const Setup& setup) {
   return "";
 }
 
+// The logs of a finished folder that have several parts.
+std::vector<trace::file::Log> ListRotatedLogs(const driver::TraceInput& input) {
+  std::error_code ignored;
+  if (input.options().follow || !std::filesystem::is_directory(input.path(), ignored)) return {};
+  trace::Result<trace::file::Logs> logs = trace::file::ListLogs(input.path(), input.reading().lanes.reader);
+  if (!logs.ok()) return {};
+  std::erase_if(logs->all, [](const trace::file::Log& log) { return log.options.log.later_parts.empty(); });
+  return std::move(logs->all);
+}
+
 // Whether a log with dates has appeared since the checkpoint, so that LineTime of the others would leap by decades.
 bool LacksDates(const EntityCheckpoint& checkpoint, const driver::TraceInput& input) {
   const auto& order = input.reading().lanes.reader.stamp_order;
@@ -69,6 +79,8 @@ EntityPass::EntityPass(Setup& setup, driver::TraceInput& input, driver::EventStr
 PassResult EntityPass::Run() {
   if (std::optional<observe::BadInput> bad = Begin()) return {.error = {{std::move(*bad), {}}}};
   if (!result_.is_resumed) result_.unread_part = FindUnreadPart(setup_);
+  if (options_.checkpoint.is_wanted()) result_.rotated_logs = ListRotatedLogs(input_);
+  if (!result_.is_resumed && !result_.rotated_logs.empty()) result_.oldest_part = result_.rotated_logs.front().path;
   std::optional<eval::CountedStrings> strings;
   if (options_.is_sole_user && options_.jobs == 1) strings.emplace(eval::ThreadStrings::kKeptCount);
   if (!setup_.entities.part_file.empty()) part_.emplace(setup_);
@@ -113,7 +125,8 @@ std::optional<observe::BadInput> EntityPass::Begin() {
     findings_.Restore(std::move(resumed.findings));
     std::erase_if(resumed.tally.doubts, [this](const trace::Doubt& doubt) {
       if (doubt.is(trace::DoubtKind::kMissingPart)) result_.unread_part = doubt.place.file;
-      return doubt.is(trace::DoubtKind::kMissingPart);
+      if (doubt.is(trace::DoubtKind::kLateStart)) result_.oldest_part = doubt.place.file;
+      return doubt.is(trace::DoubtKind::kMissingPart) || doubt.is(trace::DoubtKind::kLateStart);
     });
   }
   position_.emplace(std::move(resumed.parts), options_.follow, [this](const std::string& from, const std::string& to) {
@@ -409,6 +422,8 @@ void EntityPass::WriteCheckpoint(bool has_ended) {
   if (!result_.unread_part.empty())
     checkpoint.tally.doubts.push_back(
         {trace::DoubtKind::kMissingPart, {.file = result_.unread_part}, "it was not read"});
+  if (!result_.oldest_part.empty())
+    checkpoint.tally.doubts.push_back({trace::DoubtKind::kLateStart, {.file = result_.oldest_part}, "it began here"});
   checkpoint.files = setup_.files->All();
   checkpoint.parts = position_->Save(has_ended);
   checkpoint.router = router_.state();

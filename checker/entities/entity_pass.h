@@ -16,6 +16,7 @@
 #include "checker/entities/partition.h"
 #include "checker/entities/storage/entity_checkpoint.h"
 #include "checker/entities/worker_team.h"
+#include "trace/file/log/log_folder.h"
 #include "trace/io/output_file.h"
 
 namespace kelpie::entities {
@@ -27,6 +28,8 @@ struct PassResult {
   bool is_read_whole = false;
   bool is_resumed = false;
   std::string unread_part;  // it was rotated before the check began, which may be before the checkpoint
+  std::string oldest_part;  // the check began in this file, and its log had several parts then
+  std::vector<trace::file::Log> rotated_logs;  // of a check with a checkpoint, or of a part
   trace::Doubts doubts;
   refine::CheckResult conditions;  // of --coverage
   RouterState read;

@@ -221,6 +221,7 @@ bool PartRows::BeginPiece(std::string_view text) {
   if (!TakeNumbers(text, piece_.lines_before, piece_.bytes_before, piece_.event_count, digest, pair_count,
                    piece_.rows_left, piece_.runs_before))
     return false;
+  if (piece_.file != text) files_.emplace_back(text);
   piece_.file = text;
   log_digest_ = StableHash(std::to_string(piece_.lines_before) + " " + std::to_string(digest), log_digest_ + 1);
   pair_count_ += pair_count;
@@ -320,6 +321,11 @@ void PartReader::Finish(PassResult& result) {
   while (has_row && rows_.row().index == 0) has_row = rows_.Next();
   if (has_row || !rows_.fault().empty()) result.error = Mismatch();
   result.read.index = rows_.piece().events_before + rows_.piece().event_count;
+  if (const std::vector<std::string>& files = rows_.files(); files.size() > 1) {
+    result.oldest_part = files.front();
+    trace::file::Log& log = result.rotated_logs.emplace_back(trace::file::Log{files.front(), {}});
+    log.options.log.later_parts.assign(files.begin() + 1, files.end());
+  }
   result.read.digest = rows_.log_digest();
   result.read.foreign_pairs = rows_.pair_count() - result.read.own_pairs;
 }

@@ -38,6 +38,7 @@
 #include <fstream>
 #include <optional>
 #include <string>
+#include <vector>
 
 #include "checker/driver/input/trace_input.h"
 #include "checker/entities/line_router.h"
@@ -87,6 +88,7 @@ class PartRows {
   // Of all lines of the pieces so far:
   [[nodiscard]] std::uint64_t log_digest() const { return log_digest_; }
   [[nodiscard]] std::uint64_t pair_count() const { return pair_count_; }
+  [[nodiscard]] const std::vector<std::string>& files() const { return files_; }
 
  private:
   bool Fail(std::string fault);
@@ -99,6 +101,7 @@ class PartRows {
   std::uint64_t count_ = 0;
   std::uint64_t log_digest_ = 0;
   std::uint64_t pair_count_ = 0;
+  std::vector<std::string> files_;
   std::string fault_;
 };
 

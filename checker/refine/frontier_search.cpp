@@ -217,6 +217,8 @@ void FrontierSearch::Take(observe::Observation& observation, const EventReferenc
   }
   if (!is_started_) [[unlikely]] {
     Start(observation, where);
+    // Under --start, the first states are those that fit what the event reads.
+    if (stepper_.budget().start) RefuseMisfit(observation.steps.front(), where, stepper_, verdict_);
     if (verdict_.is_final()) return;
   }
   const bool has_branches = observe::BranchesOf(observation.steps.front()) != nullptr;

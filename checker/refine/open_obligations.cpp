@@ -33,7 +33,7 @@ bool HasOpenObligation(const CheckResult& result) {
   return IsPassOfFinishedInput(result) && !NamesOfOpenProperties(result).empty();
 }
 
-void DoubtOpenObligations(CheckResult& result, std::uint64_t entity_count) {
+void DoubtOpenObligations(CheckResult& result, std::uint64_t entity_count, bool is_followed) {
   if (result.verdict != Verdict::kConforms) return;
   bool has_pending = false;
   for (liveness::PropertyProgress& one : result.liveness) {
@@ -48,7 +48,11 @@ void DoubtOpenObligations(CheckResult& result, std::uint64_t entity_count) {
                                           : "properties of " + std::to_string(entity_count) + " entities";
   cause += " would be violated if the run had ended here";
   if (!result.unended.empty()) cause += "; " + trace::PrintableLine(result.unended);
-  result.AddDoubt({trace::DoubtKind::kOpenObligation, std::move(cause)});
+  trace::Doubt doubt(trace::DoubtKind::kOpenObligation, std::move(cause));
+  if (is_followed)
+    doubt.cure =
+        "replace --follow by --assume-end if the run is over, or give --accept-doubt open-obligation if it goes on";
+  result.AddDoubt(std::move(doubt));
 }
 
 }  // namespace kelpie::refine

@@ -17,6 +17,7 @@ namespace kelpie::refine {
 
 // Gives a pass of a finished input the doubt open-obligation if it has one, and says of the other pending properties
 // that they have none. `entity_count`: the entities with an open obligation, of a check by entity.
-void DoubtOpenObligations(CheckResult& result, std::uint64_t entity_count);
+// `is_followed`: under --follow, which excludes --assume-end.
+void DoubtOpenObligations(CheckResult& result, std::uint64_t entity_count, bool is_followed = false);
 
 }  // namespace kelpie::refine

@@ -35,7 +35,7 @@ void AddPendingProperties(const CheckCase& c, CheckReport& shown) {
   if (!names.empty()) shown.pending_text = LivenessText(c);
   if (IsByEntity(c)) {
     for (const PendingEntity& entity : c.entities->pending) names.insert(entity.property);
-    shown.pending_text.insert(0, PendingText(*c.entities));
+    shown.pending_text.insert(0, PendingText(c));
   }
   for (const std::string& name : names) shown.pending_properties.push_back(trace::PrintableLine(name));
 }

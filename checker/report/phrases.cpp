@@ -284,6 +284,11 @@ std::vector<std::string> AcceptedTitles(const CheckCase& c) {
   return titles;
 }
 
+std::string AssumeEndHint(const CheckCase& c) {
+  return std::string("  if the run is over, --assume-end ") + (c.is_followed ? "in place of --follow " : "") +
+         "makes pending work a violation\n";
+}
+
 std::string PassText(const CheckCase& c) {
   return (AcceptedTitles(c).empty() ? "conforms to " : "only accepted violations of ") + c.result.spec;
 }

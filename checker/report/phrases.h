@@ -66,6 +66,8 @@ using trace::Counted;
 [[nodiscard]] std::string LimitText(const refine::CheckResult& result);
 // "conforms to Lamp", or "only accepted violations of Lamp" if --accept has covered some.
 [[nodiscard]] std::string PassText(const CheckCase& c);
+// The line that says how to decide pending work.
+[[nodiscard]] std::string AssumeEndHint(const CheckCase& c);
 // The titles of the causes that --accept has covered.
 [[nodiscard]] std::vector<std::string> AcceptedTitles(const CheckCase& c);
 // ": On: ~lit is false", for the first of those; empty if there is none.

@@ -92,6 +92,9 @@ struct CheckCase {
 
   std::string obligation_line = {};                  // under a mapping: the line of OldestObligation, as it is written
   std::shared_ptr<const UnknownLines> unknown = {};  // lines that the mapping neither takes nor declares; null: none
+  // Of a shard that has refused such lines: its result without that, since another shard may violate before them.
+  std::shared_ptr<const CheckCase> refused_shard = {};
+  bool is_followed = false;  // --follow
 
   // "@" and the instance of the specification; empty if the trace has only one.
   [[nodiscard]] std::string instance_suffix() const {
@@ -164,6 +167,7 @@ struct Induction {
   symbolic::InductionResult result;
   std::string predicate;  // "TypeOK /\ Safe"
   std::uint64_t query_count = 0;
+  trace::Doubts doubts = {};  // about the definitions; one that is not accepted leaves the result inconclusive
 };
 
 }  // namespace kelpie::report

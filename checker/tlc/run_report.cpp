@@ -155,7 +155,8 @@ ExitCode RunReport::Verdict(const explore::ExploreResult& result) {
       return kExitTooLarge;
   }
   if (is_simulation() || exit != kExitSuccess) return exit;
-  if (result.is_stopped && settings_.explore.stop_seconds) {
+  // Without a violation, the doubt stopped-search says this.
+  if (result.is_stopped && settings_.explore.stop_seconds && !result.violations.empty()) {
     messages_.Warning(Code::kGeneral, "The search was stopped before its end, with " +
                                           Counted(result.queue_count, "state") + " left on the queue.");
   }

@@ -146,7 +146,7 @@ TEST_F(TlcVerb, StopAfterEndsEveryKindOfRun) {
   for (const char* workers : {"1", "2"}) {
     const VerbRun run = Tlc({at_once, "-workers", workers, "Up"});
     EXPECT_EQ(run.exit, 0);
-    EXPECT_THAT(run.out, HasSubstr("Warning: The search was stopped before its end, with 1 state left"));
+    EXPECT_THAT(run.out, HasSubstr("1 state left on the queue [stopped-search]"));
     EXPECT_THAT(run.out, Not(HasSubstr("without effect")));
   }
   EXPECT_EQ(Tlc({at_once, "-simulate", "Up"}).exit, 0);

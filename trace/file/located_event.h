@@ -42,6 +42,7 @@ class Envelope {
   bool names_node = false;
   bool is_causal = false;  // the order of the lines in a file means nothing between nodes
   bool has_time = false;
+  bool has_order_or_seq = false;  // the user has said what orders the lines of each file
   std::optional<std::int64_t> clock_error_ns;
   std::optional<std::int64_t> time_decrease_max;  // from one line of a node to the next; absent: any
   bool has_late_line = false;            // a reader has seen a time decrease, however little

@@ -7,7 +7,10 @@
 #include <utility>
 #include <vector>
 
+#include "checker/base/assert.h"
+#include "checker/driver/entity_options.h"
 #include "checker/driver/files/settled_paths.h"
+#include "checker/driver/input/read_warnings.h"
 #include "checker/driver/repeat/repeated_check.h"
 #include "checker/driver/settings.h"
 #include "checker/observe/mapping/mapped_entities.h"
@@ -25,12 +28,6 @@ namespace {
 using refine::Access;
 using refine::Footprint;
 
-// A part of a log before which lines may be missing.
-struct PartAfterGap {
-  std::vector<std::string> files;  // this part, which may be empty, and the later ones of its log
-  bool is_oldest = false;
-};
-
 // A rejected line, and the paths that the lines before it have settled.
 struct RejectedLine {
   std::string key;  // of its entity; empty: of the whole log
@@ -39,20 +36,6 @@ struct RejectedLine {
   bool is_own_result = true;
   std::optional<SettledPaths> settled = {};
 };
-
-std::vector<PartAfterGap> FindPartsAfterGaps(const std::vector<trace::file::Log>& logs, bool is_start_assumed) {
-  std::vector<PartAfterGap> gaps;
-  for (const trace::file::Log& log : logs) {
-    const std::vector<std::string>& later = log.options.log.later_parts;
-    if (!later.empty() && !is_start_assumed) {
-      gaps.push_back({later, true});
-      gaps.back().files.insert(gaps.back().files.begin(), log.path);
-    }
-    for (const std::string& part : trace::file::FindPartsAfterMissingDays(log))
-      gaps.push_back({{std::ranges::find(later, part), later.end()}});
-  }
-  return gaps;
-}
 
 std::vector<RejectedLine> FindRejectedLines(const report::CheckCase& c) {
   std::vector<RejectedLine> lines;
@@ -72,13 +55,14 @@ std::vector<RejectedLine> FindRejectedLines(const report::CheckCase& c) {
 // Reads the log again, and finds out whether one of its rejections reads only settled paths.
 class GapAnalysis {
  public:
-  GapAnalysis(TraceInput& input, SpecSide& side, std::vector<PartAfterGap> gaps, bool has_choices)
+  // `gaps` outlives the object.
+  GapAnalysis(TraceInput& input, SpecSide& side, const std::vector<PartAfterGap>& gaps, bool has_choices)
       : side_(side),
         program_(*side.loaded.program),
         evaluator_(side.loaded.program, side.constants, side.search.eval),
         observer_(side.loaded.program, input.header(), &evaluator_),
         finder_(program_, evaluator_),
-        gaps_(std::move(gaps)),
+        gaps_(gaps),
         has_choices_(has_choices) {
     for (const refine::HiddenAction& hidden : side.search.budget.hidden.actions) AddUnlogged(hidden.name);
     if (side.mapping && side.mapping->entities() != nullptr && side.mapping->entities()->tick() != nullptr)
@@ -110,7 +94,30 @@ class GapAnalysis {
     return last != nullptr ? last : &gaps_.front();
   }
 
+  // The last gap before the rejection, by the kept lines alone. Null: it stands.
+  const PartAfterGap* FindExplainingGap(const KeptRejection& kept) {
+    RejectedLine line{kept.key, kept.where.index, kept.result};
+    SettledPaths& settled = line.settled.emplace(program_.spec->variables.size(), false);
+    const PartAfterGap* last = nullptr;
+    for (const auto& [event, where] : kept.lines) {
+      const PartAfterGap* const gap = LastGapBefore(where.file);
+      if (std::exchange(last, gap) != gap) settled.Forget();
+      // Only a step that was rejected has reads, and pending work has none.
+      if (kept.result->check && Read(event, where, line)) return nullptr;
+      if (where.index == line.index) return gap;
+    }
+    return &gaps_.back();
+  }
+
  private:
+  [[nodiscard]] const PartAfterGap* LastGapBefore(const std::string& file) const {
+    const PartAfterGap* last = nullptr;
+    for (const PartAfterGap& gap : gaps_) {
+      if (gap.is_oldest || std::ranges::count(gap.files, file) > 0) last = &gap;
+    }
+    return last;
+  }
+
   void AddUnlogged(const std::string& action) {
     observe::ObservedStep step;
     unlogged_.push_back(observer_.ObserveMapped({.action = action}, step) ? Footprint{true} : finder_.Of(step));
@@ -202,7 +209,7 @@ class GapAnalysis {
   eval::Evaluator evaluator_;
   observe::Observer observer_;
   refine::FootprintFinder finder_;
-  std::vector<PartAfterGap> gaps_;
+  const std::vector<PartAfterGap>& gaps_;
   bool has_choices_;
   std::vector<Footprint> unlogged_;  // of the steps that no line shows
   observe::Observation observation_;
@@ -212,6 +219,11 @@ class GapAnalysis {
 trace::Doubt LateStartDoubt(const PartAfterGap& gap, bool is_by_entity) {
   const trace::Place place{.file = gap.files.front()};
   const std::string accept = "give --accept-doubt late-start if the log is whole";
+  if (gap.is_alone) {
+    return trace::Doubt(trace::DoubtKind::kLateStart, place,
+                        "this file is the newest part of a rotated log, and the rejection may depend on older lines")
+        .WithCure("check the folder that has all parts, or " + accept);
+  }
   if (!gap.is_oldest) {
     return trace::Doubt(trace::DoubtKind::kLateStart, place,
                         "the log has no part for the day before this one, and the rejection may depend on its lines")
@@ -223,13 +235,60 @@ trace::Doubt LateStartDoubt(const PartAfterGap& gap, bool is_by_entity) {
       .WithCure(std::string(is_by_entity ? "define EntityStart" : "give --start") + " if it has, or " + accept);
 }
 
+// A file that is named alone is still the newest part of a rotated log if older ones lie beside it.
+std::vector<PartAfterGap> FindGapsOfInput(LogSurvey& survey, const Attempt& attempt) {
+  if (survey.is_folder()) return FindPartsAfterGaps(survey.Logs(*attempt.input), attempt.is_start_assumed);
+  const auto lacks_part = [](const refine::CheckResult& one) { return HasDoubt(one, trace::DoubtKind::kMissingPart); };
+  if (attempt.is_start_assumed || HasResult(attempt, lacks_part) || !attempt.input->is_complete_file() ||
+      trace::file::FindOlderParts(survey.path()).empty())
+    return {};
+  return {{.files = {survey.path()}, .is_oldest = true, .is_alone = true}};
+}
+
 }  // namespace
 
+bool MayReadEntitiesAgain(const CheckOptions& options) {
+  return !options.follow && options.checkpoint.resume.empty() &&
+         (!options.entities || options.entities->part_file.empty());
+}
+
+std::vector<PartAfterGap> FindPartsAfterGaps(const std::vector<trace::file::Log>& logs, bool is_start_assumed) {
+  std::vector<PartAfterGap> gaps;
+  for (const trace::file::Log& log : logs) {
+    const std::vector<std::string>& later = log.options.log.later_parts;
+    if (!later.empty() && !is_start_assumed) {
+      gaps.push_back({later, true});
+      gaps.back().files.insert(gaps.back().files.begin(), log.path);
+    }
+    for (const std::string& part : trace::file::FindPartsAfterMissingDays(log))
+      gaps.push_back({{std::ranges::find(later, part), later.end()}});
+  }
+  return gaps;
+}
+
+void DoubtKeptRejections(TraceInput& input, const std::vector<PartAfterGap>& gaps,
+                         std::span<const KeptRejection> rejections, report::CheckCase& c) {
+  KELPIE_ASSERT(!gaps.empty(), "the log has a gap");
+  const PartAfterGap* gap = &gaps.front();
+  std::optional<SpecSide> side;
+  if (!AllowsSideEffects(input.options())) side = input.LoadSide(input.spec_files().front());
+  if (side && side->checker && side->mapping) {
+    side->mapping->SkipLogInit();
+    GapAnalysis analysis(input, *side, gaps, c.result.frontier_max > 1);
+    for (const KeptRejection& rejection : rejections) {
+      const PartAfterGap* const explaining = analysis.FindExplainingGap(rejection);
+      if (explaining == nullptr) return;
+      if (&rejection == rejections.data()) gap = explaining;
+    }
+  }
+  c.result.AddDoubt(LateStartDoubt(*gap, true));
+}
+
 void DoubtLateStart(LogSurvey& survey, Attempt& attempt) {
-  if (!survey.is_folder() || attempt.has_header || !HasResult(attempt, Violates) || survey.options().follow) return;
-  // A checkpoint by entity may cover parts that are gone.
-  if (attempt.cases.front().entities && !survey.is_whole_check()) return;
-  const std::vector<PartAfterGap> gaps = FindPartsAfterGaps(survey.Logs(*attempt.input), attempt.is_start_assumed);
+  // A followed log is read from its newest part on, so its older ones raise missing-part.
+  if (attempt.has_header || !HasResult(attempt, Violates) || survey.options().follow) return;
+  if (attempt.cases.front().entities && !MayReadEntitiesAgain(survey.options())) return;
+  const std::vector<PartAfterGap> gaps = FindGapsOfInput(survey, attempt);
   for (std::size_t i = 0; i < attempt.cases.size() && !gaps.empty(); ++i) {
     report::CheckCase& c = attempt.cases[i];
     if (!Violates(c.result)) continue;

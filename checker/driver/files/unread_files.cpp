@@ -10,7 +10,6 @@
 #include "trace/file/log/related_logs.h"
 #include "trace/file/run.h"
 #include "trace/file/trace_reader.h"
-#include "trace/io/file_content.h"
 #include "trace/value/accepted_doubts.h"
 #include "trace/value/doubt_kind.h"
 #include "trace/value/printable.h"
@@ -68,29 +67,9 @@ bool HasStepLine(const std::string& path, TraceInput& input) {
   return false;
 }
 
-// The readers know only those of Kelpie's outputs that are JSON. Of the older parts of a followed log, missing-part
-// says whether they matter, since a checkpoint or an assumed start may cover them.
-void DropAccountedFiles(bool follows_logs, refine::CheckResult& result) {
-  const auto is_accounted = [&](const trace::Doubt& doubt) {
-    const std::filesystem::path path(doubt.place.file);
-    std::error_code ignored;
-    if (!doubt.is(trace::DoubtKind::kUnreadFile) || !std::filesystem::is_regular_file(path, ignored)) return false;
-    if (follows_logs) {
-      const std::string log = (path.parent_path() / trace::file::LogNameOf(path.string())).string();
-      if (std::ranges::count(trace::file::FindOlderParts(log), path.string()) > 0) return true;
-    }
-    const trace::io::FileContent content = trace::io::ContentOf(path.string());
-    return content == trace::io::FileContent::kReport || content == trace::io::FileContent::kResult;
-  };
-  trace::Doubts doubts = result.doubts;
-  if (std::erase_if(doubts, is_accounted) > 0) result.SetDoubts(std::move(doubts));
-}
-
 }  // namespace
 
 void OfferIgnoredFiles(LogSurvey& survey, Attempt& attempt) {
-  for (report::CheckCase& c : attempt.cases)
-    DropAccountedFiles(survey.options().follow && !survey.options().maps.empty() && !attempt.has_header, c.result);
   if (!survey.is_folder() || survey.options().maps.empty()) return;
   EntryPaths unread;
   EntryPaths empty;

@@ -106,7 +106,7 @@ trace::file::LocatedEvent* EventStream::Read() {
   const trace::Event& event = (*next)->event;
   if (event.kind == trace::EventKind::kLost && !first_loss_) first_loss_ = trace::order::PlaceOf(**next);
   has_end_event_ = has_end_event_ || event.kind == trace::EventKind::kEnd;
-  has_logged_order_ = has_logged_order_ || trace::file::HasLoggedOrder(event);
+  has_logged_order_ = has_logged_order_ || trace::file::HasLoggedOrder(**next);
   // Events without a node may be of any node.
   if (!silent_nodes_.empty() && silent_nodes_.erase(event.id.node) == 0 && event.id.node.empty()) silent_nodes_.clear();
   for (const trace::Claim& claim : event.claims) {

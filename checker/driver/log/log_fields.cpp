@@ -300,6 +300,7 @@ class LogFields final : public trace::file::TimedEnvelope {
     states_order =
         !stated.empty() || !clock_error_.empty() || has_intervals_ || form_.Has("vclock") || form_.Has("seq");
     names_node = form_.Has("node");
+    has_order_or_seq = form_.Has("order") || form_.Has("seq");
     is_causal = order == LineOrder::kDefault ? stated == "causal" || (stated.empty() && form_.Has("vclock"))
                                              : order == LineOrder::kCausal;
     is_causal = is_causal || has_intervals_;

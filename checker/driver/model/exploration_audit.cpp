@@ -1,6 +1,7 @@
 #include "checker/driver/model/exploration_audit.h"
 
 #include <algorithm>
+#include <set>
 
 #include "checker/base/assert.h"
 #include "checker/driver/model/formula_doubts.h"
@@ -21,6 +22,7 @@
 #include "tla/resolve/expr_parts.h"
 #include "trace/value/accepted_doubts.h"
 #include "trace/value/doubt_kind.h"
+#include "trace/value/text.h"
 
 namespace kelpie::driver {
 
@@ -82,6 +84,17 @@ std::vector<program::PredicatePart> FindFlagTests(const program::Program& progra
     return parts.empty();
   });
   return parts;
+}
+
+trace::Doubt DoubtOfWarning(const report::Warning& warning) {
+  const std::optional<DoubtKind> kind = trace::FindDoubtKind(warning.code);
+  KELPIE_ASSERT(kind.has_value(), "each warning of an exploration has a row in doubt_kinds.def");
+  return {*kind, warning.text};
+}
+
+bool IsAboutDefinitions(const trace::Doubt& doubt) {
+  return doubt.is(DoubtKind::kStaleTranslation) || doubt.is(DoubtKind::kUnknownConstant) ||
+         doubt.is(DoubtKind::kModuleClass);
 }
 
 }  // namespace
@@ -160,11 +173,7 @@ void ExplorationAudit::Finish(eval::Evaluator& evaluator, const ModelSearch& sea
     eval::Evaluator quiet(names_.program, {}, options_.evaluation);
     AddUnlistedFormulas(quiet, search, *names_.sources, doubts_);
   }
-  for (const report::Warning& warning : report::WarningsOf(explored)) {
-    const std::optional<DoubtKind> kind = trace::FindDoubtKind(warning.code);
-    KELPIE_ASSERT(kind.has_value(), "each warning of an exploration has a row in doubt_kinds.def");
-    doubts_.emplace_back(*kind, warning.text);
-  }
+  for (const report::Warning& warning : report::WarningsOf(explored)) doubts_.push_back(DoubtOfWarning(warning));
   if (const explore::ExploreResult& result = explored.result; result.outcome == explore::Outcome::kOk) {
     const auto names = [&](const std::vector<resolve::DefinitionId>& ids) {
       std::vector<std::string> decided;
@@ -179,11 +188,12 @@ void ExplorationAudit::Finish(eval::Evaluator& evaluator, const ModelSearch& sea
     explored.checked = {names(model.invariants), names(model.properties), names(model.postconditions),
                         program_.next.is_valid() && options_.check_deadlock.value_or(program_.check_deadlock())};
     if (result.undecided.empty()) AddTautologies(evaluator);
+    AddUndecided(result);
     AddDoubtsOfPass(explored);
     // A postcondition that holds says by itself how much of the log must be read.
     const bool is_end_checked = !model.postconditions.empty() && result.behavior_count == 0;
     for (trace::Doubt& doubt : doubts_) {
-      if (doubt.is(DoubtKind::kUnknownCursor) && is_end_checked) doubt.is_note = !options_.is_strict;
+      if (doubt.is(DoubtKind::kUnknownCursor) && is_end_checked) doubt = doubt.As(DoubtKind::kUncheckedCursor);
     }
   }
   explored.doubts = std::move(doubts_);
@@ -222,6 +232,26 @@ void ExplorationAudit::AddTautologies(eval::Evaluator& evaluator) {
   }
 }
 
+void ExplorationAudit::AddUndecided(const explore::ExploreResult& result) {
+  // A simulation has no end of its own. A trace specification stops when it has found one way through its log, and has
+  // other doubts if it stops before that.
+  const bool is_simulation = result.behavior_count > 0;
+  if (result.is_stopped && !result.is_complete && !is_simulation && !has_log_) {
+    doubts_.emplace_back(DoubtKind::kStoppedSearch, "the search was stopped before its end, with " +
+                                                        trace::Counted(result.queue_count, "state") +
+                                                        " left on the queue");
+  } else if (!result.undecided.empty() && options_.is_liveness_wanted) {
+    const std::set<std::string> names(result.undecided.begin(), result.undecided.end());
+    doubts_.push_back(trace::Doubt(DoubtKind::kUndecidedProperty, trace::Joined(names) + " was not decided")
+                          .WithCure("explore all states, or give --skip-liveness"));
+  }
+  // TLC's simulation passes over this, and `kelpie tlc` must do so too.
+  for (const std::string& name : result.unmet_at_first) {
+    doubts_.push_back(trace::Doubt(DoubtKind::kUndecidedProperty, "an initial state does not satisfy " + name)
+                          .WithCure("explore all states, which shows the violation"));
+  }
+}
+
 void ExplorationAudit::AddDoubtsOfPass(const report::Exploration& explored) {
   const explore::ExploreResult& result = explored.result;
   const resolve::Model& model = *program_.model;
@@ -238,13 +268,13 @@ void ExplorationAudit::AddDoubtsOfPass(const report::Exploration& explored) {
              std::ranges::none_of(doubts_, is_about_log) &&
              (result.distinct_count == 1 ||
               std::ranges::none_of(result.actions, &explore::ActionCount::generated_count))) {
-    doubts_.emplace_back(DoubtKind::kNoBehavior, "no step of the model leaves an initial state");
     // A Next that only stutters says that the initial state is all there is to check.
     program::ExprFacts facts(program_);
     bool only_stutters = std::ranges::any_of(result.actions, &explore::ActionCount::generated_count);
     for (std::uint32_t slot = 0; only_stutters && slot < program_.spec->variables.size(); ++slot)
       only_stutters = !MayChangeSlot(program_, facts, program_.next, slot);
-    doubts_.back().is_note = only_stutters && !options_.is_strict;
+    doubts_.emplace_back(only_stutters ? DoubtKind::kOnlyStuttering : DoubtKind::kNoBehavior,
+                         "no step of the model leaves an initial state");
   } else if (result.lacks_fair_behavior) {
     const bool is_constrained = !model.constraints.empty() || !model.action_constraints.empty();
     doubts_.emplace_back(DoubtKind::kNoFairBehavior, std::string("the specification has no fair behavior") +
@@ -260,11 +290,18 @@ void ExplorationAudit::AddDoubtsOfPass(const report::Exploration& explored) {
   if (has_formula || has_log_ || options_.check_deadlock.value_or(model.check_deadlock.value_or(false)) ||
       Reaches(program_, program_.next, is_assertion))
     return;
-  doubts_.emplace_back(DoubtKind::kNothingChecked,
+  // The run can still fail by a deadlock, which is checked unless the model turns that off.
+  doubts_.emplace_back(explored.checked->has_deadlock_check ? DoubtKind::kOnlyDeadlock : DoubtKind::kNothingChecked,
                        std::string(names_.config_file.empty() ? "there is no model file, so " : "") +
                            "no invariant and no property was checked");
-  // The run can still fail by a deadlock, which is checked unless the model turns that off.
-  doubts_.back().is_note = explored.checked->has_deadlock_check && !options_.is_strict;
+}
+
+trace::Doubts FindDoubtsOfDefinitions(const program::Program& program, const std::vector<tla::Diagnostic>& diagnostics,
+                                      const std::vector<report::Warning>& warnings, const tla::SourceMap& sources) {
+  trace::Doubts doubts = FindFormulaDoubts(program, diagnostics, sources);
+  for (const report::Warning& warning : warnings) doubts.push_back(DoubtOfWarning(warning));
+  std::erase_if(doubts, [](const trace::Doubt& doubt) { return !IsAboutDefinitions(doubt); });
+  return doubts;
 }
 
 void WeighDoubtsOfModel(std::span<const std::string> accepted, bool is_strict, report::Exploration& explored) {
@@ -272,9 +309,8 @@ void WeighDoubtsOfModel(std::span<const std::string> accepted, bool is_strict, r
   explore::ExploreResult& result = explored.result;
   trace::AcceptDoubts(accepted, explored.doubts);
   const auto explains_violation = [&](const trace::Doubt& doubt) {
-    const bool is_of_other_model = doubt.is(DoubtKind::kStaleTranslation) || doubt.is(DoubtKind::kUnknownConstant) ||
-                                   doubt.is(DoubtKind::kModuleClass);
-    return doubt.prevents_pass(false) && (is_of_other_model || (doubt.is(DoubtKind::kModelView) && result.loop_to));
+    return doubt.prevents_pass(false) &&
+           (IsAboutDefinitions(doubt) || (doubt.is(DoubtKind::kModelView) && result.loop_to));
   };
   if (result.outcome == Outcome::kOk) {
     if (!trace::PreventsPass(explored.doubts, is_strict)) return;

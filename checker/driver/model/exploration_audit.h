@@ -25,6 +25,7 @@ class ExplorationAudit {
     bool is_resumed = false;
     eval::EvalOptions evaluation;  // Requires: they let nothing be printed, written or run.
     explore::Monitor* monitor = nullptr;
+    bool is_liveness_wanted = true;  // false: the user has asked to skip it, or to check only one given behavior
   };
 
   // `names` has the program, its sources, its diagnostics and its model file.
@@ -40,6 +41,7 @@ class ExplorationAudit {
  private:
   void AddUnexercised(StateScan& states, const explore::ExploreResult& result);
   void AddTautologies(eval::Evaluator& evaluator);
+  void AddUndecided(const explore::ExploreResult& result);
   void AddDoubtsOfPass(const report::Exploration& explored);
 
   report::CheckCase names_;
@@ -50,6 +52,12 @@ class ExplorationAudit {
   bool has_log_ = false;     // EndSearch sets it
   bool is_audited_ = false;  // AddUnexercised has run
 };
+
+// The doubts that say that the definitions may not be those that the user meant, and so remove any verdict.
+[[nodiscard]] trace::Doubts FindDoubtsOfDefinitions(const program::Program& program,
+                                                    const std::vector<tla::Diagnostic>& diagnostics,
+                                                    const std::vector<report::Warning>& warnings,
+                                                    const tla::SourceMap& sources);
 
 // Marks the accepted doubts, and lets the others remove the verdict. A counterexample stays in the result.
 void WeighDoubtsOfModel(std::span<const std::string> accepted, bool is_strict, report::Exploration& explored);

@@ -31,7 +31,7 @@ void OrderEvidence::Note(const trace::file::LocatedEvent& located) {
   NoteEffects(located);
   has_reordered_lines_ |= located.line < std::exchange(last_line_, located.line);
   has_idle_clock_ |= event.hybrid_ns && !has_clock_error_ && !event.id.node.empty();
-  has_logged_order_ |= trace::file::HasLoggedOrder(event);
+  has_logged_order_ |= trace::file::HasLoggedOrder(located);
   has_operations_ |= event.kind == trace::EventKind::kCall;
   names_nodes_ |= !event.id.node.empty();
   if (has_clock_error_ && !event.hybrid_ns && !untimed_event_ && !event.claims.empty() && !event.log &&

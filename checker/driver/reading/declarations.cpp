@@ -62,8 +62,6 @@ class Proposer {
   }
 
   void Propose(refine::CheckResult& result) const {
-    if (Has("order") || Has("seq") || survey_.options().order != LineOrder::kDefault)
-      TakeDoubt(result, DoubtKind::kGuessedNodes);
     if (std::ranges::any_of(logs_, &SampledLog::has_other_structure)) return;
     ProposedChanges orders = OrdersFor(result.doubts);
     for (ProposedChange& order : orders) {

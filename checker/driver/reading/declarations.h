@@ -11,7 +11,6 @@
 
 namespace kelpie::driver {
 
-// It also drops `guessed-nodes` if the user has declared the order of the files.
 void ProposeDeclarations(const LogSurvey& survey, Attempt& attempt);
 
 }  // namespace kelpie::driver

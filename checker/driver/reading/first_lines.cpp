@@ -4,6 +4,7 @@
 #include <cctype>
 #include <utility>
 
+#include "checker/driver/log/trace_structure.h"
 #include "trace/file/log/log_folder.h"
 #include "trace/file/log/stamp_order.h"
 #include "trace/file/run.h"
@@ -61,11 +62,6 @@ void NoteReservedFields(const trace::Event& line, const std::string& log_name, S
   note(!line.group.empty(), "group");
   note(!line.vclock.empty(), "vclock");
   note(line.hybrid_ns.has_value(), "time");
-  // A history in EDN has its nodes and kinds in fields of its own.
-  const bool is_edn_history = is_of_operation && line.claims.size() == 1 &&
-                              std::ranges::count(line.claims[0].args.named, "process", &trace::Value::Field::first) > 0;
-  log.has_other_structure = log.has_other_structure || is_edn_history || !line.causes.empty() ||
-                            !line.versions.empty() || line.id.incarnation != 0;
 }
 
 }  // namespace
@@ -83,6 +79,7 @@ std::vector<SampledLog> SampleLogs(const std::string& path, trace::file::ReaderO
   std::vector<SampledLog> sampled;
   for (const trace::file::Log& log : logs->all) {
     SampledLog& one = sampled.emplace_back(SampledLog{log.path, log.options.log.later_parts});
+    one.has_other_structure = !options.is_verbatim && !SuitsLogFields(log, kSampledLinesMax);
     auto reader = trace::file::TraceReader::Open(log.path, log.options);
     trace::file::LocatedEvent line;
     for (std::uint64_t count = 0; count < kSampledLinesMax && TryNext(reader, line); ++count) {

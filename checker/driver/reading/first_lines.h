@@ -24,7 +24,7 @@ struct SampledLog {
   std::string path;
   std::vector<std::string> later_parts;
   std::set<std::string> reserved = {};    // the keys of LogFields for which its lines have reserved fields
-  bool has_other_structure = false;       // it orders or pairs its lines in a way that LogFields cannot repeat
+  bool has_other_structure = false;       // LogFields cannot repeat how its lines are read
   std::vector<SampledStamp> stamps = {};  // of the first step that has any
   trace::file::TimeKeys proposal = {};    // for the first step with a stamp whose form Kelpie may not read
 };

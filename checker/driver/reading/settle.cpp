@@ -9,6 +9,7 @@
 
 #include "checker/base/assert.h"
 #include "checker/driver/entity_options.h"
+#include "checker/driver/files/accounted_files.h"
 #include "checker/driver/files/late_start.h"
 #include "checker/driver/files/unfinished_line.h"
 #include "checker/driver/files/unread_files.h"
@@ -75,9 +76,10 @@ class Settlement {
 
   Attempt Run() {
     Attempt attempt = CheckAllReadings();
-    OfferIgnoredFiles(survey_, attempt);
+    AccountForFiles(survey_, attempt);
     DoubtUnfinishedLine(survey_, attempt);
     DoubtLateStart(survey_, attempt);
+    OfferIgnoredFiles(survey_, attempt);
     ProposeDeclarations(survey_, attempt);
     const auto is_older_part = [&](const std::string& older, const std::string& newer) {
       return survey_.is_folder() && std::ranges::any_of(survey_.Logs(*attempt.input), [&](const trace::file::Log& log) {

@@ -278,7 +278,7 @@ class ResultMaker {
                         "hashes of the oldest forgotten keys were dropped"});
     }
     for (const trace::Doubt& note : acceptance_notes_) {
-      if (note.is(DoubtKind::kAcceptedCause) || !setup_.entities.key) result_.AddDoubt(note);
+      if (note.is(DoubtKind::kListedCause) || !setup_.entities.key) result_.AddDoubt(note);
     }
     if (unchecked_.lines.count > 0)
       result_.AddDoubt(report::UncheckedLinesDoubt(PlaceOf(unchecked_.lines), unchecked_.lines.count));

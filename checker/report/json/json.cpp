@@ -623,7 +623,7 @@ Json CheckToJson(const CheckCase& c) {
     stuck.push_back(
         {{"index", next.event.index}, {"event", EventToJson(next.event)}, {"line_text", TextOrNull(next.line_text)}});
   }
-  return Json{
+  Json json{
       {"trace", c.trace},
       {"spec", r.spec},
       {"instance", TextOrNull(c.program ? c.program->instance : "")},
@@ -676,6 +676,9 @@ Json CheckToJson(const CheckCase& c) {
       {"entities", EntitiesToJson(c)},
       {"slow_formula", SlowFormulaToJson(c)},
       {"divergences", DivergencesToJson(c)}};
+  if (c.refused_shard && r.failed_at)
+    json["refused_shard"] = {{"first_other_event", r.failed_at->index}, {"check", CheckToJson(*c.refused_shard)}};
+  return json;
 }
 
 std::string CheckJson(const std::vector<CheckCase>& cases, const std::vector<MergedCoverage>* coverage,
@@ -862,7 +865,8 @@ std::string InductionJson(const Induction& induction, const program::Program& pr
        {"broken", result.broken ? Json(sources.TextOf(program.expr(*result.broken).span)) : Json(nullptr)},
        {"reason", result.incomplete ? Json(result.incomplete->reason)
                                     : (result.error ? Json(result.error->message) : Json(nullptr))},
-       {"queries", induction.query_count}});
+       {"queries", induction.query_count},
+       {"doubts", ListOf(induction.doubts, DoubtToJson)}});
 }
 
 std::string ParseJson(const std::vector<ParsedModule>& modules, const tla::SourceMap& sources, int exit) {

@@ -121,7 +121,8 @@ std::string ExampleText(const EntityExample& example) {
          (c.replay.empty() ? "" : "  replay: " + c.replay + "\n");
 }
 
-std::string PendingText(const EntityReport& report) {
+std::string PendingText(const CheckCase& c) {
+  const EntityReport& report = *c.entities;
   if (report.pending.empty()) return "";
   std::string out = report.counts.pending > report.pending.size() ? "  the oldest pending obligations:\n"
                                                                   : "  pending obligations:\n";
@@ -129,7 +130,7 @@ std::string PendingText(const EntityReport& report) {
     out += "    " + trace::PrintableLine(entity.property) + " of entity " + Shorten(entity.key, kKeyLengthMax) +
            ", whose last line is " + LinePlaceText(entity.file, entity.line) + "\n";
   }
-  return out + "  if the run is over, --assume-end makes pending work a violation\n";
+  return out + AssumeEndHint(c);
 }
 
 std::string EntitiesHeadline(const CheckCase& c) {
@@ -197,7 +198,7 @@ std::string EntitiesText(const CheckCase& c, bool with_time) {
 }
 
 std::string WholeLogText(const CheckCase& c, bool with_time) {
-  return PendingText(*c.entities) + CountsText(c, CausesToExplain(*c.entities).empty(), with_time);
+  return PendingText(c) + CountsText(c, CausesToExplain(*c.entities).empty(), with_time);
 }
 
 }  // namespace kelpie::report

@@ -51,7 +51,7 @@ inline constexpr std::size_t kExamplesShownMax = 10;
 [[nodiscard]] std::string ExampleLinesText(const EntityExample& example);
 // Those, the explanation, the hint and the replay command.
 [[nodiscard]] std::string ExampleText(const EntityExample& example);
-[[nodiscard]] std::string PendingText(const EntityReport& report);
+[[nodiscard]] std::string PendingText(const CheckCase& c);
 
 // Parts of the ordinary text, which text.cpp defines.
 // Why the check does not conform, without a heading and counts.

@@ -157,6 +157,7 @@ std::string ExploreHeadline(const explore::ExploreResult& result, const program:
     if (result.outcome == Outcome::kOk && result.behavior_count > 0)
       out += " in " + std::to_string(result.behavior_count) + " random behaviors";
     if (result.is_stopped) out += ", stopped by TLCSet(\"exit\", TRUE)";
+    if (result.outcome == Outcome::kOk && !result.undecided.empty()) out += "; liveness is not decided";
   }
   return out;
 }
@@ -233,7 +234,7 @@ void WriteSearchSummary(const explore::ExploreResult& result, const program::Pro
     out += "  one worker: truth values are counted, or the specification prints or keeps registers\n";
   for (const std::string& name : result.unmet_at_first) {
     out += "  not decided: the initial predicate of " + name +
-           " does not hold where a behavior began, which fails no simulation\n";
+           " does not hold where a behavior began\n";
   }
   for (const std::string& name : result.undecided) {
     out += "  not decided: " + name + " is a liveness property";

@@ -1,5 +1,7 @@
 #include "checker/report/text.h"
 #include "checker/value/value_order.h"
+#include "trace/value/accepted_doubts.h"
+#include "trace/value/doubt_text.h"
 #include "trace/value/text.h"
 
 namespace kelpie::report {
@@ -34,7 +36,10 @@ std::string InductionStepText(const eval::ActionInstance& action, const program:
   return action.arguments.empty() ? name : name + "(" + trace::Joined(action.arguments, ", ", binding) + ")";
 }
 
-std::string InductionText(const Induction& induction, const program::Program& program, const tla::SourceMap& sources) {
+namespace {
+
+std::string InductionVerdictText(const Induction& induction, const program::Program& program,
+                                 const tla::SourceMap& sources) {
   const InductionResult& result = induction.result;
   const std::string& name = induction.predicate;
   using Kind = InductionResult::Kind;
@@ -58,6 +63,14 @@ std::string InductionText(const Induction& induction, const program::Program& pr
     case Kind::kError: return ErrorText(*result.error, sources);
   }
   return "";
+}
+
+}  // namespace
+
+std::string InductionText(const Induction& induction, const program::Program& program, const tla::SourceMap& sources) {
+  std::string text = InductionVerdictText(induction, program, sources) + trace::DoubtLines(induction.doubts, "  ");
+  if (trace::PreventsPass(induction.doubts, false)) text += "  " + trace::AcceptanceAdvice(induction.doubts, false) + "\n";
+  return text;
 }
 
 }  // namespace kelpie::report

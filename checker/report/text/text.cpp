@@ -304,7 +304,7 @@ void WriteLiveness(const CheckCase& c, std::string& out) {
   if (c.result.verdict == refine::Verdict::kConforms && std::ranges::any_of(c.result.liveness, is_open))
     out += "  a pending property is decided once each process has ended" +
            (c.result.unended.empty() ? "" : ": " + PrintableLine(c.result.unended)) +
-           "\n  if the run is over, --assume-end makes pending work a violation\n";
+           "\n" + AssumeEndHint(c);
 }
 
 // The most frequent kinds, and among equals the earliest. If not all fit, those that IgnoredLines describes give way.

@@ -1,4 +1,4 @@
-// What ReaderOptions::reads_field says about a field. Private to this library.
+// What ReaderOptions::reads_field says about a field.
 //
 //   if (NamesField(options, "op")) ...     // a row with the cell `op` may be a header
 #pragma once

@@ -292,7 +292,7 @@ ReadWarnings StampDoubts::found() const {
   }
   // Another meaning would move all times of the check alike.
   if (guessed_ && one_zone_count_ == stamp_count_ && !options_.log.is_node)
-    all.front() = guessed_->As(DoubtKind::kGuessedZone);
+    all.front() = all.front().As(DoubtKind::kGuessedZone);
   return all;
 }
 

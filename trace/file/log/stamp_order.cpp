@@ -95,7 +95,7 @@ LogSurvey SurveyLog(const Log& log, const IsStep& is_step) {
     if (survey.has_own_order || !TryNext(reader, line)) break;
     const Event& event = line.event;
     survey.has_lines = true;
-    survey.has_own_order = HasLoggedOrder(event) || (event.hybrid_ns && !options.stamp_order->stated_clock) ||
+    survey.has_own_order = HasLoggedOrder(line) || (event.hybrid_ns && !options.stamp_order->stated_clock) ||
                            event.id.incarnation != 0 || line.counter || line.is_sorted_by_time;
     if (survey.step_count >= kSurveyedStepsMax && !stamp) continue;
     const bool is_taken = is_step(line);

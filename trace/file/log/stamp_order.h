@@ -69,8 +69,10 @@ struct StampSpan {
   }
 };
 
-[[nodiscard]] inline bool HasLoggedOrder(const Event& event) {
-  return !event.causes.empty() || !event.vclock.empty() || !event.versions.empty();
+[[nodiscard]] inline bool HasLoggedOrder(const LocatedEvent& line) {
+  // The merge empties a clock of plain counters that names no line of another node.
+  const Event& event = line.event;
+  return line.has_plain_clock || !event.causes.empty() || !event.vclock.empty() || !event.versions.empty();
 }
 
 // A clock error, rounded up. No two stamps differ by less than the finest tick, so each line gets the whole of it.

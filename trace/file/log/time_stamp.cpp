@@ -319,14 +319,14 @@ class StampParser {
   std::int64_t tick_ns_ = 1;
 };
 
-// The whole part and the billionths of a number without a sign or an exponent, and its size.
+// The whole part and the billionths of a number without a sign, and its size.
 struct StampNumber {
   std::int64_t whole = 0;
   std::int64_t billionths = 0;
   std::size_t size = 0;
 };
 
-std::optional<StampNumber> ReadStampNumber(std::string_view text) {
+std::optional<StampNumber> ReadPlainNumber(std::string_view text) {
   StampNumber number;
   const auto [stop, error] = std::from_chars(text.data(), text.data() + text.size(), number.whole);
   if (error != std::errc() || number.whole < 0) return std::nullopt;
@@ -338,6 +338,27 @@ std::optional<StampNumber> ReadStampNumber(std::string_view text) {
     number.billionths += unit * (text[number.size] - '0');
   }
   return number;
+}
+
+// As Go and awk print a time in seconds: 1.712630001e+09. The digits move as text, since a double would round them.
+[[gnu::cold]] std::optional<StampNumber> ReadWithExponent(std::string_view text, const StampNumber& mantissa) {
+  constexpr std::size_t kExponentMax = 18;
+  const std::size_t begin = mantissa.size + (text.substr(mantissa.size + 1).starts_with('+') ? 2 : 1);
+  std::size_t exponent = 0;
+  const auto [stop, error] = std::from_chars(text.data() + begin, text.data() + text.size(), exponent);
+  if (error != std::errc() || exponent > kExponentMax) return mantissa;
+  std::string digits(text.substr(0, mantissa.size));
+  const std::size_t point = std::min(digits.find('.'), digits.size());
+  digits.erase(point, 1).resize(std::max(digits.size(), point + exponent), '0');
+  std::optional<StampNumber> number = ReadPlainNumber(digits.insert(point + exponent, "."));
+  if (number) number->size = static_cast<std::size_t>(stop - text.data());
+  return number;
+}
+
+std::optional<StampNumber> ReadStampNumber(std::string_view text) {
+  const std::optional<StampNumber> number = ReadPlainNumber(text);
+  const bool has_exponent = number && number->size < text.size() && ToLower(text[number->size]) == 'e';
+  return has_exponent ? ReadWithExponent(text, *number) : number;
 }
 
 // The unit in which a number is a plausible count since 1970; 0 if there is none.
