@@ -22,6 +22,7 @@ endfunction()
 set(kelpie_shared_units
   "tla/source tla/ast"
   "checker/base checker/program"
+  "checker/report checker/stored"
   "checker/recheck checker/os checker/load"
   "checker/monitor checker/minimize"
   "impl/drive impl/main"

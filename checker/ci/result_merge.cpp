@@ -14,6 +14,7 @@
 #include "checker/report/json.h"
 #include "checker/report/json/check_report_json.h"
 #include "checker/report/phrases.h"
+#include "checker/stored/saved_result.h"
 #include "trace/value/doubt_kind.h"
 
 namespace kelpie::ci {
@@ -47,9 +48,10 @@ bool IsNestedTooDeeply(std::string_view json) {
   return depth > kDepthMax;
 }
 
+// Throws as json_fields.h.
 Expected<Json> ReadResult(const std::string& file) {
   constexpr std::uint64_t kSizeMibMax = 1024;
-  const Expected<std::string> text = ReadInputFile(file, kSizeMibMax);
+  Expected<std::string> text = ReadInputFile(file, kSizeMibMax);
   if (!text) return tl::make_unexpected(text.error());
   if (text->find_first_not_of(" \t\r\n") == std::string::npos)
     return InputError(file, "the file is empty", "the check that should have written it failed; see its messages");
@@ -75,6 +77,7 @@ Expected<Json> ReadResult(const std::string& file) {
   }
   if (!json.contains("shard"))
     return InputError(file, "an older Kelpie wrote this result, without the explanations", "run the check again");
+  if (stored::UpgradeResult(json)) *text = json.dump();
   if (const Expected<Model> model = ReadModel(*text, SourceRoot("")); !model)
     return InputError(file, "the result is damaged: " + model.error(), kResultHint);
   return json;

@@ -3,6 +3,7 @@
 #include <unordered_map>
 
 #include "checker/driver/itf_value.h"
+#include "checker/stored/checkpoint.h"
 #include "trace/value/doubt_kind.h"
 
 namespace kelpie::driver {
@@ -120,19 +121,17 @@ class CheckpointReader {
     json.at("ignored").get_to(known.ignored_count);
     json.at("frontier_max").get_to(known.frontier_max);
     json.at("coverage").get_to(known.coverage);
-    if (json.contains("coverage_by_candidate")) json.at("coverage_by_candidate").get_to(known.coverage_by_candidate);
+    json.at("coverage_by_candidate").get_to(known.coverage_by_candidate);
     json.at("cut").get_to(known.cut);
-    const Json codes = json.value("warning_codes", Json::array());  // a checkpoint of an earlier release has none
     for (const Json& message : json.at("warnings")) {
-      const std::size_t i = known.doubts.size();
-      const auto kind = trace::FindDoubtKind(i < codes.size() ? codes[i].get<std::string>() : "");
+      const auto kind = trace::FindDoubtKind(json.at("warning_codes").at(known.doubts.size()).get<std::string>());
       known.doubts.emplace_back(kind.value_or(trace::DoubtKind::kCheckpoint), message.get<std::string>());
     }
     json.at("warned_errors").get_to(known.warned_errors);
     json.at("unread").get_to(known.are_unread_present);
     json.at("antecedents").get_to(known.are_antecedents_met);
-    json.value("compared_variables", Json::array()).get_to(known.basis.variables);
-    json.value("compared_arguments", Json::object()).get_to(known.basis.arguments);
+    json.at("compared_variables").get_to(known.basis.variables);
+    json.at("compared_arguments").get_to(known.basis.arguments);
     if (!json.at("start").is_null()) known.assumed_start = json.at("start").get<std::string>();
     if (const Json& lost = json.at("lost"); !lost.is_null()) {
       known.lost = refine::LimitReached{lost.at(0).get<std::string>(), lost.at(1).get<std::uint64_t>(),
@@ -175,9 +174,7 @@ class CheckpointReader {
     for (const Json& one : json.at(2)) step->arguments.emplace_back(one.at(0).get<std::string>(), ReadValue(one.at(1)));
     step->earlier = ReadNumber(json.at(3), earlier);
     ReadItems(json.at(4), 0, step->before_id.node, step->before_id.incarnation, step->before_id.seq);
-    // Without a count the chain has all steps.
-    step->count = json.size() > 5 ? json.at(5).get<std::uint64_t>() : refine::LengthOf(step->earlier) + 1;
-    if (json.size() > 6) ReadItems(json, 6, step->before_file, step->before_line);
+    ReadItems(json, 5, step->count, step->before_file, step->before_line);
     return step;
   }
   std::shared_ptr<const Writing> ReadWriting(const Json& json) const {
@@ -188,8 +185,7 @@ class CheckpointReader {
     writing->file = symbol(json.at(6));
     writing->action = symbol(json.at(7));
     for (const Json& one : json.at(8)) writing->arguments.emplace_back(symbol(one.at(0)), ReadValue(one.at(1)));
-    // Older checkpoints mark a hidden step only in the name of its action.
-    writing->is_hidden_step = json.size() > 9 ? json.at(9).get<bool>() : writing->action.text().starts_with("hidden ");
+    json.at(9).get_to(writing->is_hidden_step);
     return writing;
   }
 
@@ -225,8 +221,9 @@ std::string CheckpointText(const TraceCheckpoint& checkpoint) {
 
 std::optional<TraceCheckpoint> ReadCheckpoint(const std::string& text) {
   try {
-    const Json json = Json::parse(text);
+    Json json = Json::parse(text);
     if (json.at("format") != kFormat) return std::nullopt;
+    stored::UpgradeCheckpoint(json);
     TraceCheckpoint checkpoint;
     json.at("events").get_to(checkpoint.events);
     json.at("trace").get_to(checkpoint.trace);
@@ -238,13 +235,12 @@ std::optional<TraceCheckpoint> ReadCheckpoint(const std::string& text) {
       one.at("model").get_to(side.by.model);
       one.at("mapping").get_to(side.by.mapping);
       one.at("rules_taken").get_to(side.rules_taken);
-      one.value("audit", Json::array()).get_to(side.audit);
+      one.at("audit").get_to(side.audit);
       for (const Json& lines : one.value("ignored_kinds", Json::array())) {
         observe::IgnoredLines& read = side.ignored.emplace_back();
         ReadItems(lines, 0, read.kind, read.count, read.file, read.line);
         tla::Span& at = read.condition;
-        ReadItems(lines, 4, at.file.index, at.line, at.column, at.end_line, at.end_column);
-        if (lines.size() > 9) lines.at(9).get_to(read.declared_count);
+        ReadItems(lines, 4, at.file.index, at.line, at.column, at.end_line, at.end_column, read.declared_count);
       }
       side.known = CheckpointReader().Read(one.at("known"));
     }

@@ -1,4 +1,4 @@
-// A checkpoint as a file: one JSON object (kelpie.checkpoint/1), for the same release alone.
+// A checkpoint as a file: one JSON object (kelpie.checkpoint/1). checker/stored converts those of earlier releases.
 //
 //   std::string text = CheckpointText(checkpoint);
 //   std::optional<TraceCheckpoint> back = ReadCheckpoint(text);     // nothing: it is none

@@ -171,7 +171,7 @@ class DivergencePass {
   [[nodiscard]] bool IsKnown(const refine::CheckResult& finding) const {
     report::CheckCase c = side_->c;
     c.result = finding;
-    const std::string title = report::PrintedTitle(report::NarrowCauseTitle(c));
+    const std::string title = report::NarrowCauseTitle(c);
     return std::ranges::count(found_.causes, title, &report::EntityCause::title) > 0;
   }
 
@@ -181,8 +181,8 @@ class DivergencePass {
     const bool is_proved = where.index == ProvedIndex() && !std::exchange(has_added_proved_, true);
     report::CheckCase c = is_proved ? proved_ : side_->c;
     if (!is_proved) c.result = finding;
-    // Only entities have stored files with former titles, one of which may stand for several faults.
-    std::string title = report::PrintedTitle(report::NarrowCauseTitle(c));
+    // No former title counts here: only entities have stored files with those, and one may stand for several faults.
+    std::string title = report::NarrowCauseTitle(c);
     // With a title of its own, a consequence can be accepted without the same fault at a known element.
     if (std::ranges::any_of(finding.explanations, &refine::Explanation::has_unknown_element))
       title.insert(0, "possibly a consequence: ");

@@ -74,7 +74,7 @@ std::vector<std::string> LinesWithBreaks(const std::string& text) {
   return lines;
 }
 
-MappingDigest::Piece PieceOfLine(const std::string& line) {
+stored::MappingPiece PieceOfLine(const std::string& line) {
   constexpr std::string_view kOwnModule = ", Kelpie";
   const std::size_t first = line.find_first_not_of(" \t\r\n");
   if (first == std::string::npos || line.compare(first, 2, "\\*") == 0) return {"", {line}};
@@ -87,28 +87,14 @@ MappingDigest::Piece PieceOfLine(const std::string& line) {
   return {without, {line, without}};
 }
 
-MappingDigest::Piece PieceOfDeclaration(const AskedDeclaration& declaration, std::span<const std::string> lines) {
-  MappingDigest::Piece piece{declaration.essence, {}};
+stored::MappingPiece PieceOfDeclaration(const AskedDeclaration& declaration, std::span<const std::string> lines) {
+  stored::MappingPiece piece{declaration.essence, {}};
   std::string text;
   for (const std::string& line : lines) piece.forms.push_back(text += line);
   if (!declaration.shortest.empty())
     piece.forms.push_back(declaration.shortest + (text.ends_with("\r\n") ? "\r\n" : "\n"));
   if (declaration.essence.empty()) piece.forms.emplace_back();
   return piece;
-}
-
-// The blank lines and comments around a declaration may have come with it.
-void AllowNewMargins(std::vector<MappingDigest::Piece>& pieces) {
-  const auto allow = [](auto begin, auto end) {
-    bool is_beside = false;
-    for (auto piece = begin; piece != end; ++piece) {
-      const bool may_be_new = piece->forms.back().empty();
-      if (is_beside && !may_be_new && piece->essence.empty()) piece->forms.emplace_back();
-      is_beside = piece->forms.back().empty();
-    }
-  };
-  allow(pieces.begin(), pieces.end());
-  allow(pieces.rbegin(), pieces.rend());
 }
 
 }  // namespace
@@ -129,34 +115,17 @@ MappingDigest::MappingDigest(const resolve::ResolvedSpec& module, const tla::Sou
       line = declaration.end_line;
     }
   }
-  AllowNewMargins(pieces_);
 }
 
 std::string MappingDigest::Text() const {
   if (pieces_.empty()) return "";
   trace::Digest digest;
-  for (const Piece& piece : pieces_) digest.Add(piece.essence);
+  for (const stored::MappingPiece& piece : pieces_) digest.Add(piece.essence);
   return "rules " + digest.Text();
 }
 
-bool MappingDigest::Continues(const std::string& stored) const { return stored == Text() || HasFormWithDigest(stored); }
-
-// Equal beginnings have equal digests, so each is continued once.
-bool MappingDigest::HasFormWithDigest(const std::string& stored) const {
-  constexpr std::size_t kFormsMax = 50'000;
-  std::map<std::string, trace::Digest> beginnings = {{"", {}}};
-  for (const Piece& piece : pieces_) {
-    std::map<std::string, trace::Digest> longer;
-    for (const std::string& form : piece.forms) {
-      if (longer.size() > kFormsMax) return false;
-      for (auto [text, digest] : beginnings) {
-        digest.Add(form);
-        longer.emplace(digest.Text(), digest);
-      }
-    }
-    beginnings = std::move(longer);
-  }
-  return beginnings.contains(stored);
+bool MappingDigest::Continues(const std::string& digest) const {
+  return digest == Text() || stored::HadTextWithDigest(pieces_, digest);
 }
 
 }  // namespace kelpie::driver

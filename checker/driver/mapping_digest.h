@@ -12,6 +12,7 @@
 #include <string>
 #include <vector>
 
+#include "checker/stored/mapping_text.h"
 #include "tla/resolve/resolved_module.h"
 #include "tla/source/source.h"
 
@@ -19,26 +20,17 @@ namespace kelpie::driver {
 
 class MappingDigest {
  public:
-  // Some lines of the mapping's files.
-  struct Piece {
-    std::string essence;             // what must stay as it is
-    std::vector<std::string> forms;  // the present text, and what it may have been before lines were added
-  };
-
   MappingDigest() = default;  // of no mapping
   // Reads the files of the module again.
   MappingDigest(const resolve::ResolvedSpec& module, const tla::SourceMap& sources);
 
   // Empty without a mapping.
   [[nodiscard]] std::string Text() const;
-  // `stored` is a Text(), or the digest of the whole text that checkpoints of earlier releases have. That one is
-  // recognized only if the mapping has gained lines since, and has lost none.
-  [[nodiscard]] bool Continues(const std::string& stored) const;
+  // `digest` is a Text(), or what an earlier release has stored in its place.
+  [[nodiscard]] bool Continues(const std::string& digest) const;
 
  private:
-  [[nodiscard]] bool HasFormWithDigest(const std::string& stored) const;
-
-  std::vector<Piece> pieces_;
+  std::vector<stored::MappingPiece> pieces_;
 };
 
 }  // namespace kelpie::driver

@@ -15,6 +15,7 @@
 #include "checker/observe/state_terms.h"
 #include "checker/refine/verdict_builder.h"
 #include "checker/report/entity_causes.h"
+#include "checker/stored/former_titles.h"
 #include "checker/symbolic/solver_reuse.h"
 
 namespace kelpie::entities {
@@ -476,7 +477,7 @@ Replayer::Outcome Replayer::SearchStates(Replay replay, const std::vector<Entity
       const report::CheckCase c = Finish(failure.replay, lines);
       failure.verdict = c.result.verdict;
       failure.tested = ~checker.untested_invariants();
-      if (!outcome.conforms()) failure.cause = report::NarrowCauseTitle(c);
+      if (!outcome.conforms()) failure.cause = stored::TitlesOfCause(c);
       failure.line_count = c.result.failed_at ? c.result.failed_at->index : 0;
     }
   }

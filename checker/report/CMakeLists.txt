@@ -15,7 +15,8 @@ kelpie_room(checker/report
           check_report.cpp json/check_report_json.cpp doubted_violation.cpp
   DEPENDS checker/refine trace/file
   LINKS ${KELPIE_ZLIB_LIBRARY} ${KELPIE_FMT_LIBRARY} ${KELPIE_PUGIXML_LIBRARY})
-target_include_directories(kelpie_checker_report SYSTEM PRIVATE ${KELPIE_FMT_INCLUDE_DIR} ${KELPIE_PUGIXML_INCLUDE_DIR})
+kelpie_compiling_target(kelpie_checker_report report_target)
+target_include_directories(${report_target} SYSTEM PRIVATE ${KELPIE_FMT_INCLUDE_DIR} ${KELPIE_PUGIXML_INCLUDE_DIR})
 
 # A module comes after those that it imports.
 set(page_scripts dom.js unpack.js data.js ids.js state.js actions.js rows.js operations.js times.js lanes.js run.js
@@ -26,5 +27,5 @@ list(TRANSFORM page_files PREPEND ${CMAKE_CURRENT_SOURCE_DIR}/page/)
 set(page_source ${CMAKE_CURRENT_BINARY_DIR}/page_files.cpp)
 add_custom_command(OUTPUT ${page_source} DEPENDS ${page_files} VERBATIM
   COMMAND ${CMAKE_COMMAND} "-DSCRIPTS=${page_scripts}" -DOUTPUT=${page_source} -P ${CMAKE_CURRENT_SOURCE_DIR}/page/embed.cmake)
-target_sources(kelpie_checker_report PRIVATE ${page_source})
+target_sources(${report_target} PRIVATE ${page_source})
 set_source_files_properties(${page_source} PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON COMPILE_OPTIONS -Wno-overlength-strings)

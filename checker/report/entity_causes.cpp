@@ -6,6 +6,7 @@
 #include <set>
 #include <utility>
 
+#include "checker/base/assert.h"
 #include "checker/refine/explain/clause.h"
 #include "checker/refine/explain/differences.h"
 #include "checker/refine/explain/shown_formulas.h"
@@ -20,11 +21,7 @@ namespace {
 
 constexpr std::string_view kNarrowingLead = ", at ";
 
-using TitleQuoter = std::string (*)(const tla::Span&, const CheckCase&);
-
-std::string FormerFormulaText(const tla::Span& span, const CheckCase& c) {
-  return Shorten(OneLine(c.sources->TextOf(span)), 120);
-}
+using TitleQuoter = decltype(TitleStyle::quote);
 
 // "v >= 0 in Valid(y)": the innermost false formula, and the applications that lead to it from `whole`.
 std::string InnermostFalseText(const tla::Span& whole, bool is_whole_named,
@@ -130,39 +127,6 @@ void AddComparedFields(const observe::FalseFormula& formula, const CheckCase& c,
   }
 }
 
-// A former title cuts each formula at 120 bytes, keeps its comments, and also narrows the later false conjuncts.
-std::string ViolationTitle(const refine::Explanation& first, const CheckCase& c, bool is_former) {
-  const TitleQuoter quote = is_former ? FormerFormulaText : FormulaText;
-  tla::Span false_part;
-  std::set<std::string> parts;
-  // The broad title names the first false conjunct of an action, and an invariant or a property as a whole.
-  const std::optional<resolve::DefinitionId> named = c.program->spec->FindDefinition(first.name);
-  const tla::Span body = named ? c.program->expr(c.program->spec->definition(*named).body).span : tla::Span();
-  for (const eval::ConjunctValue& conjunct : first.conjuncts) {
-    if (conjunct.truth != eval::ConjunctValue::Truth::kFalse) continue;
-    const tla::Span& span = c.program->expr(conjunct.expr).span;
-    parts.insert(InnermostFalseText(span, first.name.empty() || span == body, conjunct.causes, c, quote));
-    if (!false_part.is_known()) false_part = span;
-    if (!is_former) break;
-  }
-  if (!false_part.is_known()) false_part = first.clause;
-  if (first.formula) {
-    if (!false_part.is_known()) false_part = first.formula->span;
-    parts.insert(InnermostFalseText(first.formula->span, true, first.formula->causes, c, quote));
-    AddComparedFields(*first.formula, c, quote, parts);
-  }
-  const bool is_effect = !is_former && first.mismatch && false_part.is_known();
-  AddObservedFields(first, is_effect && AddEffectRoute(first, false_part, c, parts), c, parts);
-  parts.erase("");
-  const std::string& action = first.action.empty() && c.result.failed_at ? c.result.failed_at->action : first.action;
-  std::string title = CauseTitle(c);
-  if (first.name.empty() && false_part.is_known())
-    title = action + (action.empty() ? "" : ": ") + quote(false_part, c) + " is false" + NamedStatesText(first, c);
-  std::string_view lead = kNarrowingLead;
-  for (const std::string& part : parts) title.append(std::exchange(lead, " and ")).append(part);
-  return title;
-}
-
 bool HasTitle(std::string_view titles, std::string_view begin, std::string_view end = "\n") {
   return std::string("\n").append(titles).append("\n").find(std::string("\n").append(begin).append(end)) !=
          std::string::npos;
@@ -202,19 +166,48 @@ std::string NamedStatesText(const refine::Explanation& explanation, const CheckC
   return text;
 }
 
+std::string ViolationTitle(const CheckCase& c, const TitleStyle& style) {
+  KELPIE_ASSERT(!c.result.explanations.empty(), "a title needs an explanation");
+  const refine::Explanation& first = c.result.explanations.front();
+  const TitleQuoter quote = style.quote;
+  tla::Span false_part;
+  std::set<std::string> parts;
+  // The broad title names the first false conjunct of an action, and an invariant or a property as a whole.
+  const std::optional<resolve::DefinitionId> named = c.program->spec->FindDefinition(first.name);
+  const tla::Span body = named ? c.program->expr(c.program->spec->definition(*named).body).span : tla::Span();
+  for (const eval::ConjunctValue& conjunct : first.conjuncts) {
+    if (conjunct.truth != eval::ConjunctValue::Truth::kFalse) continue;
+    const tla::Span& span = c.program->expr(conjunct.expr).span;
+    parts.insert(InnermostFalseText(span, first.name.empty() || span == body, conjunct.causes, c, quote));
+    if (!false_part.is_known()) false_part = span;
+    if (!style.names_all_conjuncts) break;
+  }
+  if (!false_part.is_known()) false_part = first.clause;
+  if (first.formula) {
+    if (!false_part.is_known()) false_part = first.formula->span;
+    parts.insert(InnermostFalseText(first.formula->span, true, first.formula->causes, c, quote));
+    AddComparedFields(*first.formula, c, quote, parts);
+  }
+  const bool is_effect = style.names_effect_route && first.mismatch && false_part.is_known();
+  AddObservedFields(first, is_effect && AddEffectRoute(first, false_part, c, parts), c, parts);
+  parts.erase("");
+  const std::string& action = first.action.empty() && c.result.failed_at ? c.result.failed_at->action : first.action;
+  std::string title = CauseTitle(c);
+  if (first.name.empty() && false_part.is_known())
+    title = action + (action.empty() ? "" : ": ") + quote(false_part, c) + " is false" + NamedStatesText(first, c);
+  std::string_view lead = kNarrowingLead;
+  for (const std::string& part : parts) title.append(std::exchange(lead, " and ")).append(part);
+  return title;
+}
+
 std::string NarrowCauseTitle(const CheckCase& c) {
   const refine::CheckResult& r = c.result;
   if (r.verdict == refine::Verdict::kEvaluation && r.error && r.error->span.is_known())
     return "cannot be evaluated: " + FormulaText(r.error->span, c);
   if (r.verdict != refine::Verdict::kViolates || r.explanations.empty()) return CauseTitle(c);
-  const std::string title = ViolationTitle(r.explanations.front(), c, false);
-  // Either title of a guess may be that of another branch, which --accept may name.
-  if (r.explanations.front().is_effect_guessed) return "guessed: " + title;
-  std::optional<CheckCase> released;
-  if (r.explanations.front().former) released.emplace(c).result.explanations = {*r.explanations.front().former};
-  const CheckCase& earlier = released ? *released : c;
-  const std::string former = ViolationTitle(earlier.result.explanations.front(), earlier, true);
-  return former == title ? title : title + "\n" + former;
+  const std::string title = ViolationTitle(c, {.quote = FormulaText, .names_effect_route = true});
+  // The title of a guess may be that of another branch, which --accept may name.
+  return r.explanations.front().is_effect_guessed ? "guessed: " + title : title;
 }
 
 std::string PrintedTitle(std::string_view titles) { return std::string(titles.substr(0, titles.find('\n'))); }

@@ -3,8 +3,8 @@
 //   "Change: the invariant InRange does not hold"                     a broad title, as CauseTitle makes it
 //   "Change: the invariant InRange does not hold, at level <= 100"    one of the titles that it covers
 //
-// An earlier release may have given a cause another title, which stored files still have. The functions here therefore
-// pass the titles of a cause as the lines of one string: first the printed title, and then the former ones.
+// A cause may have former titles (checker/stored/former_titles.h). A parameter `titles` therefore has one on each line:
+// first the printed title, and then the former ones.
 #pragma once
 
 #include <span>
@@ -21,10 +21,18 @@ namespace kelpie::report {
 // specification spells out. Those are few, so ids and amounts never split a cause. Empty: it reads no such value.
 [[nodiscard]] std::string NamedStatesText(const refine::Explanation& explanation, const CheckCase& c);
 
+struct TitleStyle {
+  std::string (*quote)(const tla::Span& formula, const CheckCase& c) = nullptr;
+  bool names_all_conjuncts = false;  // and not only the first false one
+  bool names_effect_route = false;   // what tells a wrong effect from those of other branches
+};
+// The title of the first explanation. Requires: there is one.
+[[nodiscard]] std::string ViolationTitle(const CheckCase& c, const TitleStyle& style);
+
 // CauseTitle, with the false conjuncts or the differing fields if it does not name them.
 [[nodiscard]] std::string NarrowCauseTitle(const CheckCase& c);
 [[nodiscard]] std::string PrintedTitle(std::string_view titles);
-// Requires: `titles` comes from NarrowCauseTitle, and begins with that of the cause.
+// Requires: `titles` comes from stored::TitlesOfCause, and begins with that of the cause.
 void AddFormerTitle(std::string_view titles, EntityCause& cause);
 [[nodiscard]] std::string TitlesOf(const EntityCause& cause);
 

@@ -9,6 +9,7 @@
 #include "checker/diff/sets/profile.h"
 #include "checker/diff/text_file.h"
 #include "checker/report/phrases.h"
+#include "checker/stored/former_titles.h"
 #include "trace/value/printable.h"
 
 namespace kelpie::diff {
@@ -44,12 +45,8 @@ Result<std::vector<Acceptance>> ReadAcceptances(const std::string& path) {
 }
 
 bool Accepts(const Acceptance& acceptance, const Finding& finding, const SetComparison& comparison) {
-  std::string text = acceptance.text;
-  // Earlier releases printed this word and this title.
-  if (constexpr std::string_view kWord = "faster "; text.starts_with(kWord)) text.replace(0, kWord.size(), "shorter ");
-  if (const std::size_t at = text.rfind(kThousandthsTitle);
-      at != std::string::npos && finding.measure.aspect == MeasureAspect::kThousandths)
-    text.erase(at, kThousandthsTitle.size());
+  const std::string text =
+      stored::UpgradeFindingLine(acceptance.text, finding.measure.aspect == MeasureAspect::kThousandths);
   return text == report::OneLine(ChangeWord(finding) + (" " + trace::PrintableLine(FindingTitle(finding, comparison))));
 }
 

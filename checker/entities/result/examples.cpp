@@ -11,6 +11,7 @@
 #include "checker/entities/storage/state_codec.h"
 #include "checker/report/entity_causes.h"
 #include "checker/slice/proof.h"
+#include "checker/stored/former_titles.h"
 #include "trace/file/log/related_logs.h"
 
 namespace kelpie::entities {
@@ -46,7 +47,7 @@ Replay WithEarlierLines(Replay replay) {
 bool Repeats(const report::CheckCase& c, const Failure& failure) {
   return c.result.verdict == failure.verdict &&
          (failure.verdict == refine::Verdict::kConforms ||
-          report::CoversTitle(report::PrintedTitle(failure.cause), report::NarrowCauseTitle(c)));
+          report::CoversTitle(report::PrintedTitle(failure.cause), stored::TitlesOfCause(c)));
 }
 
 // Sets `replay` to the one that is shown. `key`: as for DecodeFrontier.

@@ -1,7 +1,6 @@
 #include "checker/report/json/entity_json.h"
 
 #include <algorithm>
-#include <cstdlib>
 #include <utility>
 
 #include "checker/report/divergences.h"
@@ -94,19 +93,7 @@ Histogram ReadHistogram(Histogram::Unit unit, const Json& json) {
   return std::move(*histogram);
 }
 
-Json TimelineToJson(const FailureTimeline& timeline) {
-  return {{"by_index", HistogramToJson(timeline.by_index)}, {"by_time_ms", HistogramToJson(timeline.by_time)}};
-}
-
-// The result of an earlier release has only its list of failures.
 void ReadTimelines(const Json& json, EntityReport& report) {
-  if (!json.contains("extent")) {
-    for (const EntityFailure& failure : report.failures) {
-      const auto cause = std::ranges::find(report.causes, failure.cause, &EntityCause::title);
-      if (cause != report.causes.end()) cause->timeline.Add(failure.index, std::nullopt);
-    }
-    return;
-  }
   for (std::size_t i = 0; i < report.causes.size(); ++i) {
     const Json& timeline = json.at("causes").at(i).at("timeline");
     report.causes[i].timeline = {ReadHistogram(Histogram::Unit::kEvents, timeline.at("by_index")),
@@ -163,57 +150,6 @@ Json ShardLimitToJson(const std::optional<refine::LimitReached>& limit) {
   return {{"name", limit->name}, {"value", limit->value}, {"option", limit->option}, {"cause", limit->cause}};
 }
 
-Json ShardDoubtToJson(const trace::Doubt& doubt) {
-  return {{"code", doubt.code},       {"file", doubt.place.file},
-          {"line", doubt.place.line}, {"offset", doubt.place.offset},
-          {"message", doubt.message}, {"subject", doubt.subject},
-          {"note", doubt.is_note},    {"count", doubt.count},
-          {"key", doubt.key},         {"hint", doubt.cure}};
-}
-
-// The shards of earlier releases have the count and the key only in these sentences.
-void RecoverFields(trace::Doubt& doubt) {
-  using trace::DoubtKind;
-  const std::string message = doubt.message;
-  const auto between = [&](std::string_view before, std::string_view after) {
-    const std::size_t end = message.rfind(after);
-    const std::size_t begin = end == std::string::npos ? end : message.rfind(before, end);
-    return begin == std::string::npos ? "" : message.substr(begin + before.size(), end - begin - before.size());
-  };
-  if (doubt.is(DoubtKind::kUnreadField)) doubt.key = between("the field `", "`, which is named");
-  if (doubt.is(DoubtKind::kNeverEqual)) doubt.key = between(" compares ", ", and these are never equal");
-  if (doubt.is(DoubtKind::kUnusedAcceptance)) doubt.key = doubt.PlaceText();
-  if (doubt.is(DoubtKind::kUnusedRule)) {
-    doubt.key = doubt.subject.substr(std::min(doubt.subject.size(), std::string_view("mapping rule ").size()));
-    doubt.count = message.starts_with("no event met") ? 0 : 1;
-  }
-  const std::string digits = between(" (", " such line");
-  const std::uint64_t count = std::strtoull(digits.c_str(), nullptr, 10);
-  if (count > 0 && doubt.is(DoubtKind::kTimeGoesBack)) {
-    doubt = LateLinesDoubt(doubt.place, count, message.starts_with("by its time stamp"));
-  } else if (count > 0 && doubt.is(DoubtKind::kExcludedLine)) {
-    const std::size_t begin = message.rfind(" (" + digits + " such line");
-    doubt.message.erase(begin, message.find(')', begin) + 1 - begin);
-    doubt.count = count;
-  }
-}
-
-trace::Doubt ReadShardDoubt(const Json& json) {
-  const std::optional<trace::DoubtKind> kind = trace::FindDoubtKind(StringAt(json, "code"));
-  trace::Doubt doubt = kind ? trace::Doubt(*kind, "") : trace::Doubt();
-  doubt.code = StringAt(json, "code");
-  doubt.place.file = StringAt(json, "file");
-  doubt.place.line = NumberAt(json, "line");
-  doubt.place.offset = NumberAt(json, "offset");
-  doubt.message = StringAt(json, "message");
-  doubt.subject = StringAt(json, "subject");
-  json.at("note").get_to(doubt.is_note);
-  doubt.cure = json.value("hint", doubt.cure);
-  if (json.contains("key")) return std::move(doubt).WithKey(StringAt(json, "key"), NumberAt(json, "count"));
-  RecoverFields(doubt);
-  return doubt;
-}
-
 Json EntityShardToJson(const EntityShard& shard, const CheckCase& c) {
   return {{"index", shard.index},
           {"count", shard.count},
@@ -249,6 +185,32 @@ EntityShard ReadEntityShard(const Json& json) {
 }
 
 }  // namespace
+
+Json TimelineToJson(const FailureTimeline& timeline) {
+  return {{"by_index", HistogramToJson(timeline.by_index)}, {"by_time_ms", HistogramToJson(timeline.by_time)}};
+}
+
+Json ShardDoubtToJson(const trace::Doubt& doubt) {
+  return {{"code", doubt.code},       {"file", doubt.place.file},
+          {"line", doubt.place.line}, {"offset", doubt.place.offset},
+          {"message", doubt.message}, {"subject", doubt.subject},
+          {"note", doubt.is_note},    {"count", doubt.count},
+          {"key", doubt.key},         {"hint", doubt.cure}};
+}
+
+trace::Doubt ReadShardDoubt(const Json& json) {
+  const std::optional<trace::DoubtKind> kind = trace::FindDoubtKind(StringAt(json, "code"));
+  trace::Doubt doubt = kind ? trace::Doubt(*kind, "") : trace::Doubt();
+  doubt.code = StringAt(json, "code");
+  doubt.place.file = StringAt(json, "file");
+  doubt.place.line = NumberAt(json, "line");
+  doubt.place.offset = NumberAt(json, "offset");
+  doubt.message = StringAt(json, "message");
+  doubt.subject = StringAt(json, "subject");
+  json.at("note").get_to(doubt.is_note);
+  doubt.cure = json.value("hint", doubt.cure);
+  return std::move(doubt).WithKey(StringAt(json, "key"), NumberAt(json, "count"));
+}
 
 Json EntitiesToJson(const CheckCase& c) {
   using enum refine::Verdict;

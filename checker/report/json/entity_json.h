@@ -14,8 +14,13 @@ namespace kelpie::report {
 
 // Null for an ordinary check. An example that was read from JSON has no `check`.
 [[nodiscard]] Json EntitiesToJson(const CheckCase& c);
-// The examples have `saved_text` in place of their checks, and a shard lacks `unused_mapping`.
+// The examples have `saved_text` in place of their checks, and a shard lacks `unused_mapping`. The result of an earlier
+// release has to pass through stored::UpgradeResult first.
 [[nodiscard]] EntityReport ReadEntities(const Json& json);
+// Parts of that field: `timeline` of a cause, and an element of `shard.doubts`.
+[[nodiscard]] Json TimelineToJson(const FailureTimeline& timeline);
+[[nodiscard]] Json ShardDoubtToJson(const trace::Doubt& doubt);
+[[nodiscard]] trace::Doubt ReadShardDoubt(const Json& json);
 
 // Null if the check has not looked beyond its first failure.
 [[nodiscard]] Json DivergencesToJson(const CheckCase& c);
