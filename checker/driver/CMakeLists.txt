@@ -25,7 +25,7 @@ kelpie_room(checker/driver
           model/omitted_steps.cpp model/misspelt_strings.cpp
           files/accounted_files.cpp log/trace_structure.cpp
           files/late_start.cpp files/settled_paths.cpp files/unfinished_line.cpp files/unread_files.cpp
-  DEPENDS checker/load checker/os checker/report checker/recheck trace/order trace/io)
+  DEPENDS checker/load checker/os checker/report checker/stored checker/recheck trace/order trace/io)
 # Howard Hinnant's date: one header, which no installed header includes.
 find_path(DATE_INCLUDE_DIR date/date.h REQUIRED)
 target_include_directories(kelpie_checker_driver SYSTEM PRIVATE ${DATE_INCLUDE_DIR})

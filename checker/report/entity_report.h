@@ -119,7 +119,6 @@ struct EntityReport {
   std::vector<PendingEntity> pending;     // the kPendingMax that have been silent longest
   std::optional<EntityExample> selected;  // of --entity; its result is that of the whole check
   std::optional<EntityShard> shard;
-  std::vector<bool> are_rules_used;  // by rule of the mapping
 
   // Of merged shards, which have no program: what the basis would take from it.
   std::vector<std::string> merged_uncompared = {};

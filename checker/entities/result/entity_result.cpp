@@ -114,8 +114,7 @@ class ResultMaker {
                .has_start = declarations.has_start(),
                .has_done = declarations.has_done(),
                .failures = pass_.findings.FirstFailures(),
-               .pending = tally_.pending,
-               .are_rules_used = {tally_.rules_taken.begin(), tally_.rules_taken.end()}};
+               .pending = tally_.pending};
     if (const std::optional<Failure>& selected = pass_.findings.selected()) report_.selected = Explain(*selected);
     for (const auto& [titles, cause] : pass_.findings.state().causes) {
       report::EntityCause added{cause.first.cause,

@@ -89,11 +89,6 @@ void VacuityTracker::NoteEnd(const Candidate* end) {
   NoteTested(stepper_.TestedBy(*end));
 }
 
-void VacuityTracker::NoteState(const eval::State& state) {
-  const Candidate alone{state};
-  NoteEnd(&alone);
-}
-
 void VacuityTracker::NoteBroken(const std::string& name) {
   for (const std::size_t i : PositionsOf(untested_)) untested_[i] = invariants_[i].listed_name != name;
 }

@@ -38,7 +38,6 @@ class VacuityTracker {
   }
   // Counts the premises that held along the behavior of the candidate (null: none).
   void NoteEnd(const Candidate* end);
-  void NoteState(const eval::State& state);
   void NoteTested(const InvariantSet& tested) { untested_ &= ~tested; }
   [[nodiscard]] const InvariantSet& untested() const { return untested_; }
   // An invariant that was broken is not trivial.
