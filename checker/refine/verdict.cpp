@@ -102,13 +102,11 @@ const char* NameOf(LimitKind kind) {
 void CheckResult::AddDoubt(trace::Doubt doubt) {
   if (!trace::AddOnce(std::move(doubt), doubts)) return;
   const trace::Doubt& added = doubts.back();
-  warnings.push_back(added.Text());
   if (!added.is_note && !added.is_accepted) vacuity.unread_fields.push_back(added.SubjectText());
 }
 
 void CheckResult::SetDoubts(trace::Doubts all) {
   doubts.clear();
-  warnings.clear();
   vacuity.unread_fields.clear();
   for (trace::Doubt& doubt : all) AddDoubt(std::move(doubt));
 }

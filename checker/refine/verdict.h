@@ -325,11 +325,10 @@ struct CheckResult {
   std::optional<eval::EvalError> error;        // kEvaluation
   std::optional<observe::BadInput> bad_input;  // kBadInput
   trace::Doubts doubts;
-  std::vector<std::string> warnings;  // the text of each doubt
-  Way way;                            // with Budget::kept_steps_min: one behavior, as far as the search came
-  std::string unended = {};           // with liveness properties: why the run has not ended; empty: it has
+  Way way;                   // with Budget::kept_steps_min: one behavior, as far as the search came
+  std::string unended = {};  // with liveness properties: why the run has not ended; empty: it has
 
-  // Keeps `warnings` and `vacuity.unread_fields` in step with `doubts`. A doubt that the result has is not repeated.
+  // Keeps `vacuity.unread_fields` in step with `doubts`. A doubt that the result has is not repeated.
   void AddDoubt(trace::Doubt doubt);
   // Replaces all doubts.
   void SetDoubts(trace::Doubts all);

@@ -385,7 +385,8 @@ Next == x' = x + 1000
   options.evaluation.print = [is_raised = std::make_shared<bool>()](const std::string&) {
     if (!std::exchange(*is_raised, true)) std::raise(SIGINT);
   };
-  EXPECT_THAT(Only(CheckTraces({trace}, options)).result.warnings, testing::Contains(HasSubstr("the trace goes on")));
+  EXPECT_THAT(Only(CheckTraces({trace}, options)).result.doubts,
+              testing::Contains(testing::Field(&trace::Doubt::message, HasSubstr("the trace goes on"))));
   EXPECT_FALSE(os::Interrupt::is_met());  // the solver would cancel its queries
 }
 

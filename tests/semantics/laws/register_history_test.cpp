@@ -99,8 +99,8 @@ TEST_F(RegisterHistories, TheFirstReturnThatNothingExplainsIsBlamed) {
     if (expected == UINT64_MAX) continue;
     ++refused;
     ASSERT_EQ(result.failed_at->index, expected) << "seed " << seed;
-    for (const std::string& warning : result.warnings)
-      ASSERT_FALSE(warning.starts_with("another order")) << "seed " << seed;
+    for (const trace::Doubt& doubt : result.doubts)
+      ASSERT_FALSE(doubt.Text().starts_with("another order")) << "seed " << seed;
   }
   if (!seeds.are_fixed()) return;
   const std::uint64_t count = seeds.count();
