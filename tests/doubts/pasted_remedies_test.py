@@ -71,6 +71,40 @@ class PastedRemedies(EvidenceTest):
         lines = self.expect("stamp-order", files, 1, 0, log_fields="[time |-> event.at]")
         self.assertIn("[time |-> event.at, clock_error |-> 0]", lines[0])
 
+    def test_no_line_is_offered_that_would_hide_the_arguments_from_the_rules(self) -> None:
+        lines = ({"node": who, "args": {"op": op, "who": who}} for op, who in AT_ONCE)
+        self.write(LOCK, mapping(log_fields=None), {"a.jsonl": json_lines(lines)})
+        [doubt] = self.check_json(2, "a.jsonl", *CHECK)["doubts"]
+        self.assertEqual(doubt["code"], "file-order")
+        self.assertNotIn("LogFields", doubt["hint"])
+        orders = re.findall(r"--order (\w+)", doubt["hint"])
+        for order, exit_code in zip(orders, (1, 0), strict=True):
+            self.check(exit_code, "a.jsonl", *CHECK, "--order", order)
+
+    def test_vector_clocks_need_no_remedy_although_they_name_no_other_node(self) -> None:
+        clocks = [{"ann": 1}, {"bob": 1}, {"ann": 2}, {"bob": 2}]
+        self.write(LOCK, mapping(log_fields=None),
+                   {"a.jsonl": records(*AT_ONCE, node=["ann", "bob"] * 2, vclock=clocks)})
+        self.assertEqual(self.check_json(0, "a.jsonl", *CHECK)["doubts"], [])
+
+    def test_stamps_with_an_exponent_need_no_remedy(self) -> None:
+        self.write(LOCK, mapping(log_fields=None))
+        for stamps in (("1.7e+09", "1700000001", "1.7000000015E9", "1.700000003e+09"),
+                       ("1700000000", "1700000001", "1700000001.5", "1700000003")):
+            lines = [f"ts={ts} op={op} who={who}\n" for ts, (op, who) in zip(stamps, IN_TURNS)]
+            self.write({"run/a.log": "".join(lines[::3]), "run/b.log": "".join(lines[1:3])})
+            self.assertEqual(self.check_json(0, "run", *CHECK)["doubts"], [])
+
+    def test_the_end_of_a_followed_pipe(self) -> None:
+        self.write({"Lock.tla": LOCK["Lock.tla"].replace("====", 'Freed == []<>(holder = "nobody")\n===='),
+                    "Lock.cfg": LOCK["Lock.cfg"] + "PROPERTY Freed\n"})
+        for entities in "", BY_KEY:
+            self.write(mapping(LOCK_RULES + entities))
+            doubts = self.check_json(2, "-", *CHECK, "--follow", input=log("0+ann"))["doubts"]
+            hint = next(one["hint"] for one in doubts if one["code"] == "open-obligation")
+            self.assertEqual(re.findall(r"--follow|--assume-end", hint), ["--follow", "--assume-end"])
+            self.check(1, "-", *CHECK, "--assume-end", input=log("0+ann"))
+
     def test_processes_that_share_a_log(self) -> None:
         self.expect("shared-log", guesses_test.Processes.shared(*guesses_test.Processes.TIE), 0, 1)
 

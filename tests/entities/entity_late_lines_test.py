@@ -10,7 +10,7 @@ import unittest
 from entities.entity_deadlines_test import (ALL, BY_STAMP, CHECK, EITHER_ORDER, EXPIRING, NEIGHBORS, RULES, TICK_RULES,
                                             failures_of, files, stamp, stamped)
 from evidence_fixture import BIN, LOCK, LOCK_RULES, EvidenceTest, json_lines, mapping, run_verb
-from seeds import for_each_seed
+from seeds import assert_decided, for_each_seed
 
 Step = tuple[int, str]
 
@@ -351,9 +351,13 @@ class LateLines(EvidenceTest):
                             for done in (resumed, expected))
         self.assertEqual(found, of_sorted, (start, unit, forms))
         self.assertNotRegex(resumed.stdout, "behind-clock|time-goes-back")
+        self.assertEqual(resumed.returncode, expected.returncode)
+        self.exit_codes.append(resumed.returncode)
 
     def test_law_a_log_with_late_writers_fails_like_the_sorted_log(self) -> None:
+        self.exit_codes: list[int] = []
         for_each_seed(self, 30, self.late_writers_law)
+        assert_decided(self, self.exit_codes)
 
 
 class DeclaredTimes(EvidenceTest):

@@ -7,7 +7,7 @@ import unittest
 
 from entities.entity_deadlines_test import ACCEPT_LATE, BY_STAMP, RULES, failures_of, files, stamp, stamped
 from evidence_fixture import EvidenceTest, json_lines, mapping, run_verb
-from seeds import for_each_seed
+from seeds import assert_decided, for_each_seed
 
 SHORTEST, LONGEST = 9, 300
 FILE_ORDER = '[order |-> "file"]'
@@ -165,6 +165,8 @@ class SharedTime(EvidenceTest):
                     self.check(1 - accepted_exit_code, *check)
 
     def test_law_a_joined_file_gets_no_wrong_verdict(self):
+        exit_codes = []
+
         def law(seed):
             draw = random.Random(seed)
             count = 20_000 if seed % 16 == 15 else draw.choice([3, 40])
@@ -182,8 +184,10 @@ class SharedTime(EvidenceTest):
             if shortest or wrong or fields != "<<>>" or "--checkpoint" in options:
                 allowed.add(2)
             self.assertIn(done.returncode, allowed, done.stdout)
+            exit_codes.append(done.returncode)
 
         for_each_seed(self, 16, law)
+        assert_decided(self, exit_codes, share=0.25)  # most late lines are far beyond the window
 
     def test_law_exactly_the_holds_that_are_too_short_or_too_long_fail(self):
         def law(seed):

@@ -117,6 +117,7 @@ class OwnershipFormulas(SlicingLawTest):
             verdicts.extend(self.compare(logs, forms))
 
         seeds.for_each_seed(self, 40, law)
+        seeds.assert_decided(self, verdicts)
         if seeds.are_fixed():
             self.assertEqual(set(verdicts), {"conforms", "violates", "refused"})
 

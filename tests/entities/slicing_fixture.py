@@ -41,11 +41,11 @@ class SlicingLawTest(EvidenceTest):
         return verdict, min(one["line"] for one in failed if one["verdict"] == verdict)
 
     def compare(self, logs, forms, may_refuse=False):
-        """Returns the verdicts by entity."""
-        verdicts = set()
+        """Returns the verdict by entity of each log."""
+        verdicts = []
         for index, whole in enumerate(self.results("Whole", logs)):
             sliced = self.sliced_outcome(index)
-            verdicts.add(sliced[0])
+            verdicts.append(sliced[0])
             line = whole["event"]["line"] if whole["verdict"] == "violates" else None
             if not may_refuse or sliced[0] == "conforms":
                 self.assertEqual((whole["verdict"], line), sliced, (forms, logs[index]))

@@ -267,7 +267,7 @@ class SlicingLaws(SlicingLawTest):
                 self.assertIn(quoted, self.check(3, "0.log", "--map", "Sliced.tla"))
 
     def test_law_sliced_and_whole_checks_agree(self):
-        verdicts = set()
+        verdicts = []
 
         def law(seed):
             draw = random.Random(seed)
@@ -277,12 +277,11 @@ class SlicingLaws(SlicingLawTest):
                 forms |= draw.choice([*WITNESSES.values(), *REFUSED_MOVES])[0]
             self.write_model(forms)
             logs = [random_log(draw, ["a", "b", "c"]) for _ in range(3)]
-            verdicts.update(self.compare(logs, forms, is_offending))
+            verdicts.extend(self.compare(logs, forms, is_offending))
 
         law(202612300000102)  # no line of one log shows anything
         seeds.for_each_seed(self, 12, law)
-        if seeds.are_fixed():
-            self.assertLessEqual({"conforms", "violates"}, verdicts)
+        seeds.assert_decided(self, verdicts)
 
 
 class ClockLaws(SlicingLawTest):
@@ -308,10 +307,10 @@ class ClockLaws(SlicingLawTest):
             with self.subTest(rules):
                 forms = defaults | {"hidden": r"Then(A) == Tick(event.n) \cdot A"} | rules
                 self.write_checks(CLOCK_SPEC, text, forms)
-                self.assertEqual({"conforms", "violates"}, self.compare(logs, forms))
+                self.assertEqual({"conforms", "violates"}, set(self.compare(logs, forms)))
 
     def test_law_a_clock_that_each_line_sets_has_the_verdict_and_line_of_the_whole_log(self):
-        verdicts = set()
+        verdicts = []
 
         def draw_log(draw):
             lines, time, due = parse_log("see:a see:b see:c"), 0, set()
@@ -328,11 +327,10 @@ class ClockLaws(SlicingLawTest):
             parts = CLOCKS | draw.choice([COMPOSED, SET_BY_ACTIONS])
             forms = {part: draw.choice(choices) for part, choices in parts.items()}
             self.write_checks(CLOCK_SPEC, CLOCK_MAPPING, forms)
-            verdicts.update(self.compare([draw_log(draw) for _ in range(4)], forms))
+            verdicts.extend(self.compare([draw_log(draw) for _ in range(4)], forms))
 
         seeds.for_each_seed(self, 12, law)
-        if seeds.are_fixed():
-            self.assertEqual({"conforms", "violates"}, verdicts)
+        seeds.assert_decided(self, verdicts, share=1)
 
 
 if __name__ == "__main__":

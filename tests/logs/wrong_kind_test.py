@@ -60,6 +60,14 @@ class WrongKindTest(EvidenceTest):
             with self.subTest(event=event):
                 self.assertIn("a.jsonl:2", self.traced(3, event))
 
+    def test_what_the_first_event_reads_under_start(self):
+        start = "Any == level \\in 0..9 /\\ open \\in BOOLEAN /\\ last = Nil /\\ marks = [low |-> 0]\n===="
+        self.write(TANK, {"Tank.tla": TANK["Tank.tla"].replace("====", start)})
+        for level, exit_code, errors in (5, 0, []), (50, 1, []), ("5", 3, ["wrong-kind"]):
+            self.write({"a.jsonl": json_lines([{"action": "Drain", "args": {"n": 4}, "reads": {"level": level}}])})
+            result = self.check_json(exit_code, "a.jsonl", "--spec", "Tank.tla", "--start", "Any")
+            self.assertEqual([one["code"] for one in result["diagnostics"] if one["severity"] == "error"], errors)
+
     def test_a_wrong_value_of_the_right_kind_is_a_violation(self):
         self.traced(1, {"action": "Drain", "args": {"n": 4}, "updates": {"level": 6}})
         self.traced(1, {"action": "Fill", "args": {"n": 4}, "updates": {"last": "Nil"}})

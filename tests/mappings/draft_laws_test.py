@@ -11,7 +11,7 @@ import unittest
 from dataclasses import dataclass
 
 from evidence_fixture import run_verb, write_files
-from seeds import for_each_seed
+from seeds import assert_decided, for_each_seed
 
 CHANGES = ("none", "invariant", "property", "constant", "guard", "clients")
 LAYOUTS = ("one file", "a file each")
@@ -98,9 +98,12 @@ class DraftLaws(unittest.TestCase):
                 has_all = len({who for _, who in run}) == model.clients()
                 right = (1, 2) if not model.allows(run) else (0,) if has_all else (0, 2)
                 self.assertIn(done.returncode, right, f"{model}\n{json.dumps(files)}\n{done.stdout}{done.stderr}")
+                self.exit_codes.append(done.returncode)
 
     def test_law_a_draft_checks_the_model_of_today(self):
+        self.exit_codes = []
         for_each_seed(self, len(CHANGES) * len(LAYOUTS), self.hold)
+        assert_decided(self, self.exit_codes)
 
 
 if __name__ == "__main__":

@@ -179,7 +179,8 @@ TEST_F(RunningTest, ExitEndsTheExploration) {
       "TLCGet(\"diameter\")>>)\n"
       "Live == <>(x = 99)\nBad == x # 7\n";
   const std::string model = "POSTCONDITION End\nPROPERTY Live\nINVARIANTS Bad ";
-  const VerbRun run = Count("Stop == x = 4 => TLCSet(\"exit\", TRUE)" + end, model + "Stop\n", {"--json"});
+  const std::string stop = "Stop == x = 4 => TLCSet(\"exit\", TRUE)" + end;
+  const VerbRun run = Count(stop, model + "Stop\n", {"--json", "--accept-doubt", "stopped-search"});
   EXPECT_EQ(run.exit, 0) << run.out;
   EXPECT_EQ(run.err, "<<5, 1, 5, 5>>\n");
   const json result = run.json();
@@ -188,7 +189,7 @@ TEST_F(RunningTest, ExitEndsTheExploration) {
   EXPECT_EQ(result["counts_partial"], true);
   EXPECT_EQ(result["states_distinct"], 5);
   EXPECT_EQ(result["properties_undecided"], json::array({"Live"}));
-  EXPECT_NE(Count("Stop == x = 4 => TLCSet(\"exit\", TRUE)" + end, model + "Stop\n").out.find("stopped by TLCSet"),
+  EXPECT_NE(Count(stop, model + "Stop\n", {"--accept-doubt", "stopped-search"}).out.find("stopped by TLCSet"),
             std::string::npos);
 }
 
@@ -208,7 +209,7 @@ TEST_F(RunningTest, ExitHidesNoViolation) {
 
 TEST_F(RunningTest, ExitBeforeTheFirstStep) {
   const json result = CountJson("ASSUME TLCSet(\"exit\", TRUE)\nBad == x < 5\nConst == TLCGet(\"level\") < 2",
-                                "INVARIANTS Bad Const\n");
+                                "INVARIANTS Bad Const\n", {"--accept-doubt", "stopped-search,no-behavior"});
   EXPECT_EQ(result["result"], "ok");
   EXPECT_EQ(result["states_distinct"], 1);
   EXPECT_EQ(result["stopped"], true);

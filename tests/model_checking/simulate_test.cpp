@@ -145,8 +145,10 @@ class SimulatedLiveness : public Simulate {
     Write("Turn.cfg", "SPECIFICATION Spec\nCHECK_DEADLOCK FALSE\nPROPERTY Ends\n" + model);
     // A simulation cannot show that a liveness property holds.
     options.insert(options.begin(),
-                   {Path("Turn.tla"), "--simulate", "40", "--json", "--accept-doubt", "nothing-checked"});
-    return WithoutSeconds(Explore(options).json());
+                   {Path("Turn.tla"), "--simulate", "40", "--json", "--accept-doubt", "nothing-checked,undecided-property"});
+    json run = WithoutSeconds(Explore(options).json());
+    run.erase("doubts");
+    return run;
   }
 };
 
@@ -236,9 +238,10 @@ TEST_F(Draws, AnExplorationDrawsOnceForEachState) {
 }
 
 // TLC does not judge it there, and specifications begin where only a simulation may.
-TEST_F(Draws, APropertyOfTheFirstStateFailsNoSimulation) {
+TEST_F(Draws, APropertyOfTheFirstStateIsADoubtOfASimulation) {
   const json run = Run({"--simulate", "1", "--accept-doubt", "initial-property"}, "PROPERTY Last Ends\n");
-  EXPECT_EQ(run["result"], "ok");
+  EXPECT_EQ(run["result"], "limit");
+  EXPECT_EQ(run["doubts"].back()["code"], "undecided-property");
   EXPECT_EQ(run["properties_undecided"], json({"the initial predicate of Ends"}));
   const json all = Run({}, "PROPERTY Last Ends\n");
   EXPECT_EQ(all["result"], "property");

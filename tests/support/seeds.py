@@ -4,11 +4,22 @@ import os
 import shlex
 import sys
 import unittest
-from collections.abc import Callable
+from collections import Counter
+from collections.abc import Callable, Iterable
 
 
 def are_fixed() -> bool:
     return not any(name in os.environ for name in ("KELPIE_SEED", "KELPIE_CASES", "KELPIE_SECONDS"))
+
+
+def assert_decided(test: unittest.TestCase, results: Iterable[int | str], share: float = 0.5) -> None:
+    """Two refusals agree, and so do two withheld verdicts. So on the fixed seeds, that share of a law's exit codes or
+    verdicts must be passes and violations, and both must occur."""
+    counts = Counter({"conforms": 0, "violates": 1}.get(str(one), one) for one in results)
+    print("  results:", dict(counts))
+    if are_fixed():
+        test.assertGreater(min(counts[0], counts[1]), 0, counts)
+        test.assertGreaterEqual(counts[0] + counts[1], share * counts.total(), counts)
 
 
 def cpu_seconds() -> float:

@@ -21,6 +21,7 @@ import evidence_fixture
 from doubts import guesses_test
 from logs import time_stamps_test
 from logs.order.drawn_logs import Logs, draw_logs, files_of
+from seeds import assert_decided
 
 ONE_KEY = 'Entities == IF "op" \\in DOMAIN event THEN {"key"} ELSE {}\n'
 REFUSED_OPTIONS = {"--at", "--witness", "--follow"}  # by entity, or they never end
@@ -80,7 +81,7 @@ def outcome_of(folder: Path, arguments: Sequence[str], text: str | None) -> Outc
     done = run_verb(folder, "check", *arguments, "--strict", "--json", input=text)
     result = json.loads(done.stdout)["checks"][0]
     is_pass = (result["limit"] or {}).get("name") in ("doubt", "vacuity", "unread")
-    return Outcome(done.returncode, frozenset(doubt["code"] for doubt in result["doubts"]),
+    return Outcome(done.returncode, frozenset(map(evidence_fixture.guess_of, result["doubts"])),
                    result["summary"] if done.returncode == 3 else "", 0 if is_pass else done.returncode)
 
 
@@ -125,6 +126,7 @@ class OneKey(unittest.TestCase):
                 self.assertTrue(rule, f"{pair.whole} as a whole, {pair.by_entity} by entity")
         self.assertEqual(set(counts), {"same", *EXCEPTIONS})
         self.assertGreater(counts["same"], 100)
+        assert_decided(self, (pair.whole.lenient_exit_code for _, pair in pairs if is_same(pair)))
 
 
 class DrawnLogs(evidence_fixture.EvidenceTest):

@@ -5,6 +5,7 @@
 #include <gtest/gtest.h>
 
 #include <algorithm>
+#include <map>
 #include <sstream>
 
 #include "checker/cli/check_arguments.h"
@@ -24,6 +25,7 @@ struct Trial {
   Breach breach = Breach::kNone;
   bool is_correct = false;
   std::string report;
+  Verdict verdict = Verdict::kBadInput;
 };
 
 // The trace stands before, between or after the options.
@@ -67,7 +69,8 @@ Trial Try(std::uint64_t seed, WindowOptions windows) {
   arguments.check.windows = windows;
   const auto results = CheckTraces(arguments.traces, arguments.check);
   if (!results) return {Breach::kInternalError, trial.is_correct, trial.report + results.error().message};
-  trial.breach = Classify(results->front().result.verdict, trial.is_correct, saved);
+  trial.verdict = results->front().result.verdict;
+  trial.breach = Classify(trial.verdict, trial.is_correct, saved);
   if (trial.breach != Breach::kNone) trial.report += report::CheckText(results->front());
   return trial;
 }
@@ -75,9 +78,11 @@ Trial Try(std::uint64_t seed, WindowOptions windows) {
 TEST(PresentationLaws, HoldForEverySeed) {
   test::Seeds seeds(0, 1'500);
   std::uint64_t correct_count = 0;
+  std::map<Verdict, std::uint64_t> verdicts;
   for (const std::uint64_t seed : seeds) {
     const Trial trial = Try(seed, {});
     correct_count += trial.is_correct ? 1 : 0;
+    ++verdicts[trial.verdict];
     EXPECT_TRUE(trial.breach == Breach::kNone)
         << (trial.is_correct ? "a correct run: " : "a wrong run: ") << trial.report;
   }
@@ -85,6 +90,9 @@ TEST(PresentationLaws, HoldForEverySeed) {
   const std::uint64_t count = seeds.count();
   EXPECT_GT(correct_count, count / 4);
   EXPECT_LT(correct_count, count * 3 / 4);
+  // A check that withholds every verdict gives no false one.
+  EXPECT_GT(verdicts[Verdict::kConforms], count / 10);
+  EXPECT_GT(verdicts[Verdict::kViolates], count / 10);
 }
 
 TEST(PresentationLaws, HoldIfNeitherNamesNorStampsGiveTheOrderOfParts) {

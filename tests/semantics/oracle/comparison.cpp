@@ -35,7 +35,7 @@ std::size_t& CounterOf(Totals& totals, Agreement agreement, const Verdict& verdi
 
 Agreement Classify(const Expectation& expected, const Verdict& verdict) {
   if (verdict.name == "inconclusive") return Agreement::kInconclusive;
-  // The graph has no types. It can only confirm that no step explains the refused event.
+  // No step may explain the refused event. Compare also asks whether it has such a value.
   if (verdict.is_wrong_kind) return Classify(expected, {"violates", verdict.failed_at});
   if (!Allows(expected, verdict)) return Agreement::kDisagrees;
   const bool is_confirmed = verdict.name == "bad_input" ? expected.bad_event != 0 : verdict.name != "evaluation";
@@ -91,7 +91,10 @@ void Compare(const Checker& checker, const Case& given, const std::vector<Mode>&
     std::string wrong;
     for (std::size_t m = 0; m < modes.size(); ++m) {
       const Verdict& verdict = verdicts[m].at(t);
-      const Agreement agreement = Classify(expected, verdict);
+      const bool is_false_refusal =
+          verdict.is_wrong_kind && (verdict.failed_at == 0 || verdict.failed_at > given.traces[t].size() ||
+                                    !HasWrongKind(given.graph, given.traces[t][verdict.failed_at - 1]));
+      const Agreement agreement = is_false_refusal ? Agreement::kDisagrees : Classify(expected, verdict);
       ++CounterOf(report.totals[modes[m].name], agreement, verdict);
       if (agreement == Agreement::kInconclusive) ++report.limits[verdict.detail];
       if (agreement != Agreement::kDisagrees) continue;

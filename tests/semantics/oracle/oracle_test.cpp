@@ -147,7 +147,11 @@ TEST(WrongChecker, IsCaughtWithTheWrongVerdictAndAReplayCommand) {
     if (event.claim.action == "Put") event.claim = {"Unused"};
   };
   const auto one_event_late = [](Verdict& verdict) { verdict.failed_at += verdict.name == "violates" ? 1 : 0; };
+  const auto as_wrong_kind = [](Verdict& verdict) {
+    if (verdict.name == "violates") verdict = {"bad_input", verdict.failed_at, "", true};
+  };
   const std::vector<std::pair<Fault, std::string>> faults = {
+      {{.name = "blames the input for each violation", .on_verdict = as_wrong_kind}, "auto: bad_input at event"},
       {{"ignores arguments", without_arguments}, "auto: conforms"},
       {{"ignores reads", without_reads}, "auto: conforms"},
       {{"does not find an action", with_other_action}, "expected: conforms\n  auto: violates"},

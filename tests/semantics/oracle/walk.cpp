@@ -138,4 +138,80 @@ std::string Expectation::ToString() const {
   return is_decided() ? violates : violates + " to " + std::to_string(last_failure);
 }
 
+namespace {
+
+using Samples = std::set<Value>;  // the values that the graph has in one place
+
+Samples ItemsOf(const Samples& samples) {
+  Samples items;
+  for (const Value& sample : samples) items.insert(sample.items().begin(), sample.items().end());
+  return items;
+}
+
+// A number in quotes fits no place that has only names for strings.
+bool IsQuotedNumber(const Value& value) {
+  return value.kind() == Value::Kind::kString && value.json().find_first_not_of("\"-0123456789") == std::string::npos;
+}
+
+bool Fits(const Value& value, const Samples& samples) {
+  if (value.kind() == Value::Kind::kSet) {
+    const Samples elements = ItemsOf(samples);
+    return std::ranges::all_of(value.items(), [&](const Value& element) { return Fits(element, elements); });
+  }
+  if (value.kind() == Value::Kind::kFunction) {
+    return std::ranges::all_of(value.keys(), [&](const Value& key) {
+      Samples at_key;
+      for (const Value& sample : samples) {
+        const Value* const item = sample.kind() == Value::Kind::kFunction ? sample.Apply(key) : nullptr;
+        if (item != nullptr) at_key.insert(*item);
+      }
+      return Fits(*value.Apply(key), at_key);
+    });
+  }
+  return std::ranges::any_of(samples, [&](const Value& sample) {
+    return sample.kind() == value.kind() && IsQuotedNumber(sample) == IsQuotedNumber(value);
+  });
+}
+
+bool FactFits(const Graph& graph, const Fact& fact) {
+  Samples samples;
+  for (const Node& node : graph.nodes) {
+    bool is_impossible = false;
+    if (const Value* const value = ValueAt(node.state, fact, is_impossible)) samples.insert(*value);
+  }
+  return Fits(fact.value, fact.op == Fact::Op::kSet ? samples : ItemsOf(samples));
+}
+
+bool ClaimFits(const Graph& graph, const Claim& claim) {
+  std::set<const Label*> labels;
+  for (const Node& node : graph.nodes) {
+    for (const Edge& edge : node.edges) labels.insert(edge.label.get());
+  }
+  std::map<std::size_t, Samples> by_position;
+  std::map<std::string, Samples> by_name;
+  for (const Label* const label : labels) {
+    for (const Application& application : label->applications) {
+      if (application.name != claim.action) continue;
+      std::size_t position = 0;
+      for (const Binding& parameter : application.parameters.value_or(std::vector<Binding>())) {
+        by_position[position++].insert(parameter.value);
+        by_name[parameter.name].insert(parameter.value);
+      }
+      for (const Binding& bound : application.bound) by_name[bound.name].insert(bound.value);
+    }
+  }
+  for (std::size_t i = 0; i < claim.positional.size(); ++i) {
+    if (const std::optional<Value>& value = claim.positional[i]; value && !Fits(*value, by_position[i])) return false;
+  }
+  return std::ranges::all_of(claim.named, [&](const Binding& one) { return Fits(one.value, by_name[one.name]); });
+}
+
+}  // namespace
+
+bool HasWrongKind(const Graph& graph, const Event& event) {
+  const auto fits = [&](const Fact& fact) { return FactFits(graph, fact); };
+  return !std::ranges::all_of(event.reads, fits) || !std::ranges::all_of(event.updates, fits) ||
+         !ClaimFits(graph, event.claim);
+}
+
 }  // namespace kelpie::oracle

@@ -27,6 +27,9 @@ struct Expectation {
 
 [[nodiscard]] Expectation Walk(const Graph& graph, const Trace& trace);
 
+// Whether the event has a Boolean, an integer or a string where no state or step of the graph has one of that kind.
+[[nodiscard]] bool HasWrongKind(const Graph& graph, const Event& event);
+
 // Null if the path leaves a domain, or leads into a value without parts; the latter sets `is_impossible`.
 [[nodiscard]] const Value* ValueAt(const State& state, const Fact& fact, bool& is_impossible);
 
