@@ -15,6 +15,7 @@
 #include "checker/report/basis.h"
 #include "checker/report/doubted_violation.h"
 #include "checker/report/json/entity_json.h"
+#include "checker/report/other_lines_refusal.h"
 #include "checker/report/required_coverage.h"
 #include "trace/value/accepted_doubts.h"
 
@@ -121,17 +122,33 @@ class EntityMerger {
     return json;
   }
 
-  // After Finish: whether one call would keep this result, if the event `index` were its first unknown line.
-  [[nodiscard]] bool StandsBefore(std::uint64_t index) const {
-    if (result_.verdict != Verdict::kViolates) return result_.verdict >= Verdict::kEvaluation;
-    // Any line may do the work that a liveness property waits for, so only a rejected line counts.
-    return std::ranges::any_of(entities_.causes, [&](const EntityCause& cause) {
-      return cause.verdict == Verdict::kViolates && !cause.is_accepted && cause.first.index < index &&
-             !examples_.at(cause.title)->at("check").at("explanations").empty();
-    });
+  // The same if some shards have refused unknown lines. `refusal` is the one with the first of those.
+  [[nodiscard]] Json FinishOrRefuse(Json refusal) {
+    Json merged = Finish();
+    const Json lines = refusal.at("refused_shard");
+    const refine::EventReference first{
+        .index = CountField(lines, "index"), .file = TextField(lines, "file"), .line = CountField(lines, "line")};
+    if (VerdictOfCheck(merged) >= Verdict::kEvaluation || ViolatesBefore(first.index)) return merged;
+    const Json of_whole = report::CheckToJson(report::RefusalOfOtherLines(whole_, CountField(lines, "count"), first));
+    refusal.erase("refused_shard");
+    CopyFields(of_whole, {"doubts", "vacuity", "summary", "text", "report"}, refusal);
+    Json& diagnostics = refusal["diagnostics"];
+    std::erase_if(diagnostics.get_ref<Json::array_t&>(),
+                  [](const Json& one) { return one.at("code") == "warning" || one.at("severity") == "error"; });
+    for (const Json& diagnostic : ListField(of_whole, "diagnostics")) diagnostics.push_back(diagnostic);
+    return refusal;
   }
 
  private:
+  // Any line may do the work that a liveness property waits for, so only a rejected line counts.
+  [[nodiscard]] bool ViolatesBefore(std::uint64_t index) const {
+    return result_.verdict == Verdict::kViolates &&
+           std::ranges::any_of(entities_.causes, [&](const EntityCause& cause) {
+             return cause.verdict == Verdict::kViolates && !cause.is_accepted && cause.first.index < index &&
+                    !examples_.at(cause.title)->at("check").at("explanations").empty();
+           });
+  }
+
   static const Json& ShardField(const Json& check, const char* name) {
     return check.at("entities").at("shard").at(name);
   }
@@ -392,15 +409,16 @@ Expected<Json> MergeEntityChecks(const std::vector<ResultFile>& parts, bool has_
   const Json* const error = FindFirstError(parts);
   // A shard refuses an unknown line without knowing that another one has a violation before it.
   std::vector<ResultFile> unrefused = error != nullptr ? parts : std::vector<ResultFile>();
-  std::uint64_t first_unknown = UINT64_MAX;
-  for (ResultFile& part : unrefused) {
-    if (!part.json.at("entities").is_null()) continue;
-    if (!part.json.contains("refused_shard")) return *error;
-    current_file = part.path;
-    first_unknown = std::min(first_unknown, CountField(part.json.at("refused_shard"), "first_other_event"));
-    Json check = part.json.at("refused_shard").at("check");
-    CopyFields(part.json, {"name", "inputs", "replay"}, check);
-    part.json = std::move(check);
+  const Json* refusal = nullptr;
+  const auto index_of = [](const Json& check) { return CountField(check.at("refused_shard"), "index"); };
+  for (std::size_t i = 0; i < unrefused.size(); ++i) {
+    const Json& check = parts[i].json;
+    if (!check.at("entities").is_null()) continue;
+    if (!check.contains("refused_shard")) return *error;
+    current_file = parts[i].path;
+    if (refusal == nullptr || index_of(check) < index_of(*refusal)) refusal = &check;
+    unrefused[i].json = check.at("refused_shard").at("check");
+    CopyFields(check, {"name", "inputs", "replay"}, unrefused[i].json);
   }
   const std::vector<ResultFile>& checks = error != nullptr ? unrefused : parts;
   EntityMerger merger(checks, has_base_coverage);
@@ -408,11 +426,7 @@ Expected<Json> MergeEntityChecks(const std::vector<ResultFile>& parts, bool has_
     current_file = part.path;
     merger.Add(part.json);
   }
-  return merger.Verify().map([&] {
-    Json merged = merger.Finish();
-    if (error != nullptr && !merger.StandsBefore(first_unknown)) merged = *error;
-    return merged;
-  });
+  return merger.Verify().map([&] { return refusal != nullptr ? merger.FinishOrRefuse(*refusal) : merger.Finish(); });
 }
 
 }  // namespace kelpie::ci

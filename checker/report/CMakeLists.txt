@@ -12,7 +12,7 @@ kelpie_room(checker/report
           packed_run.cpp required_coverage.cpp expected_violation.cpp doubt_merge.cpp entity_causes.cpp
           entity_report.cpp text/entity_text.cpp json/entity_json.cpp html/html_entities.cpp entity_timeline.cpp
           html/html_entities_chart.cpp divergences.cpp text/stuck_text.cpp text/unknown_lines.cpp html/stuck_html.cpp
-          check_report.cpp json/check_report_json.cpp doubted_violation.cpp
+          check_report.cpp json/check_report_json.cpp doubted_violation.cpp other_lines_refusal.cpp
   DEPENDS checker/refine trace/file
   LINKS ${KELPIE_ZLIB_LIBRARY} ${KELPIE_FMT_LIBRARY} ${KELPIE_PUGIXML_LIBRARY})
 kelpie_compiling_target(kelpie_checker_report report_target)

@@ -17,6 +17,7 @@
 #include "checker/report/shard.h"
 #include "checker/report/stuck.h"
 #include "checker/report/text.h"
+#include "checker/report/unknown_lines.h"
 #include "checker/value/environment_text.h"
 #include "tla/resolve/expr_parts.h"
 #include "trace/file/json_builder.h"
@@ -676,8 +677,13 @@ Json CheckToJson(const CheckCase& c) {
       {"entities", EntitiesToJson(c)},
       {"slow_formula", SlowFormulaToJson(c)},
       {"divergences", DivergencesToJson(c)}};
-  if (c.refused_shard && r.failed_at)
-    json["refused_shard"] = {{"first_other_event", r.failed_at->index}, {"check", CheckToJson(*c.refused_shard)}};
+  if (c.refused_shard && c.unknown && r.failed_at) {
+    json["refused_shard"] = {{"count", c.unknown->kinds.count},
+                             {"index", r.failed_at->index},
+                             {"file", r.failed_at->file},
+                             {"line", r.failed_at->line},
+                             {"check", CheckToJson(*c.refused_shard)}};
+  }
   return json;
 }
 

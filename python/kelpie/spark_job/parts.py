@@ -65,10 +65,15 @@ def feed_part(job: Job, piece_count: int, part: int, records: Iterable[Record], 
     return None
 
 
+def unrefused(check: Any) -> Any:
+    """The result that the part would have if its unknown lines were declared."""
+    return check["refused_shard"]["check"] if "refused_shard" in check else check
+
+
 def name_log(job: Job, result: Any, name: str) -> Any:
     """The result of a check of the pipe `name`, as one about the job's log."""
     for check in result["checks"]:
-        check["trace"] = job.name or check["trace"]
+        check["trace"] = unrefused(check)["trace"] = job.name or check["trace"]
     result = move_places(result, f"kelpie check {name}", f"kelpie check {shlex.quote(job.replay_name)}", 0)
     return move_places(result, name, job.logs[-1].name, 0)
 
@@ -95,10 +100,11 @@ def check_part(job: Job, kelpie: Sequence[str], piece_count: int, part: int, rec
         failures = list(read_json_lines(folder / FAILURES)) if (folder / FAILURES).exists() else []
     if job.unread:
         result = move_places(result, INPUT_FOLDER, os.path.join(os.path.dirname(job.logs[-1].name), ""), 0)
-    # An entity's error is one cause among the others, which `kelpie report` merges.
-    if result["exit"] < 3 or result["checks"][0]["entities"]:
+    # An entity's error is one cause among the others, which `kelpie report` merges. It also weighs unknown lines.
+    check = unrefused(result["checks"][0])
+    if result["exit"] < 3 or check["entities"]:
         if refusal is None and (doubts := [*job.doubts, *stack_trace_doubts(job, blanked)]):
-            shard = (result["checks"][0]["entities"] or {}).get("shard")
+            shard = (check["entities"] or {}).get("shard")
             if shard is None:
                 raise JobError(f"the result of part {part + 1} cannot hold the doubt {doubts[0]['code']}; "
                                f"{UNSPLIT_HINT}")
