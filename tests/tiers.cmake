@@ -5,7 +5,7 @@
 # `./kelpie test`. These are in the folders that KELPIE_TESTS=QUICK adds, and need only GoogleTest, Python and git.
 kelpie_tier(quick
   # tests/support, tests/tidy and tests/model_checking/language
-  golden_machinery_test seeds_test tidy_test "(checker|simulate)_libraries" tla_.*_test
+  "golden_(machinery|wording)_test" seeds_test tidy_test "(checker|simulate)_libraries" tla_.*_test
   # tests/model_checking/engine and tests/semantics/laws
   "(value|json|tableau|expression|outside|differential|simulator|growth|purity)_test"
   "(state_store|large_table|expression_cache|predicate_trees)_test"

@@ -68,7 +68,7 @@ class ProjectTest(Project):
         self.bench(0, "--save-baseline", "kept.json")
         for count, word in ((550000, "Slower"), (450000, "Faster")):
             self.set_program(count)
-            self.assertIn(f"{word} than the baseline by more than 3%: sum.", self.bench(1, "--baseline", "kept.json"))
+            self.assertRegex(self.bench(1, "--baseline", "kept.json"), rf"{word} .* 3%: sum\.")
 
     def test_one_disturbed_count_raises_no_alarm(self):
         self.write("bench.toml", CONFIG.replace('["{build}/sum"]', '["sh", "run.sh"]'))
@@ -87,7 +87,7 @@ class ProjectTest(Project):
         self.bench(0, "--save-baseline", "kept.json")
         self.write("new.txt", "")
         self.write("bench.toml", CONFIG + '[[path]]\nname = "new"\ncommand = ["cat", "new.txt"]\n')
-        self.assertIn("new: in main, cat exited with 1", self.bench(2, "--against", "main", "--rounds", "0"))
+        self.assertRegex(self.bench(2, "--against", "main", "--rounds", "0"), r"new: .*\bmain\b.*cat exited with 1")
         self.assertIn("Not compared: new.", self.bench(2, "--baseline", "kept.json"))
 
     def test_only_the_timed_part_of_a_benchmark_counts(self):
@@ -113,8 +113,7 @@ class ProjectTest(Project):
         kept = json.loads((self.folder / "kept.json").read_text())
         self.write("kept.json", json.dumps({"format": kept["format"], "toolchain": kept["toolchain"],
                                             "instructions": {"push": 10**6}}))
-        self.assertIn("over one iteration, which can miss periodic work [few-iterations]",
-                      self.bench(1, "--baseline", "kept.json", "--build-dir", "."))
+        self.assertIn("[few-iterations]", self.bench(1, "--baseline", "kept.json", "--build-dir", "."))
 
     def test_a_python_program_is_compared_without_its_start(self):
         self.write("bench.toml", f'[[path]]\nname = "python"\ncommand = ["{sys.executable}", "work.py"]\n')
@@ -148,7 +147,7 @@ class ProjectTest(Project):
     def test_a_path_that_is_gone_is_named(self):
         self.bench(0, "--save-baseline", "kept.json")
         self.write("bench.toml", CONFIG.replace('"sum"', '"other"'))
-        self.assertIn("sum: the baseline has this path", self.bench(2, "--baseline", "kept.json"))
+        self.assertRegex(self.bench(2, "--baseline", "kept.json"), "sum: .*baseline")
         self.assertIn("[removed-path]", self.bench(2, "--against", "main", "--rounds", "0", "--strict"))
 
     def test_the_project_file_has_paths_and_their_tolerances(self):
@@ -196,7 +195,7 @@ class ProjectTest(Project):
         self.assertEqual((tags.count("svg"), texts.count(name)), (3, 3))
 
     def test_bad_revisions(self):
-        self.assertIn("'nothing' is not a revision", self.bench(3, "--against", "nothing"))
+        self.assertRegex(self.bench(3, "--against", "nothing"), "'nothing' .*revision")
         self.assertIn("use --rounds 8 or more", self.bench(3, "--against", "main", "--rounds", "7"))
         self.write("sum.c", "not C")
         self.commit()
@@ -238,7 +237,7 @@ class ProjectTest(Project):
         self.bench(0, "--save-baseline", "kept.json")
         for arguments in (["--save-baseline", "bench.toml"], ["--baseline", "kept.json", "--html", "kept.json"]):
             before = (self.folder / arguments[-1]).read_bytes()
-            self.assertIn("exists and is not in the format", self.bench(3, *arguments))
+            self.assertRegex(self.bench(3, *arguments), "exists .* format")
             self.assertEqual((self.folder / arguments[-1]).read_bytes(), before)
 
     def test_an_interrupt_ends_the_measured_program_and_leaves_no_file(self):

@@ -25,7 +25,7 @@ class NodeSlowdownTest(unittest.TestCase):
                                   stdout=subprocess.PIPE, stderr=subprocess.STDOUT)
         print(done.stdout)
         self.assertEqual(done.returncode, 1)
-        self.assertRegex(done.stdout, r"Slower than the baseline by more than 3%: call, accept, renewal, recovery\.")
+        self.assertRegex(done.stdout, r"Slower .* 3%: call, accept, renewal, recovery\.")
         self.assertIn("CountActive", done.stdout)
 
 

@@ -109,7 +109,7 @@ class OriginsTest(Project):
         self.assertIn("[other-sources] (accepted)", self.report(0, "r.json"))
         self.folder, result = self.outside, self.folder / "r.json"
         self.write("sum.c", "of another project")
-        self.assertIn("2 inputs that this machine lacks", self.report(0, result))
+        self.assertRegex(self.report(0, result), "2 inputs .*lacks")
 
     def test_a_checkout_measures_the_project_of_the_current_folder_and_fails_in_json(self):
         self.write("bench.toml", "typo = 1")
@@ -117,7 +117,7 @@ class OriginsTest(Project):
                               capture_output=True, text=True)
         self.assertIn("bench.toml:1: unknown key", json.loads(done.stdout)["error"]["message"])
         self.write("r.json", done.stdout)
-        self.assertIn("the call that wrote it failed", self.report(3, "r.json"))
+        self.assertRegex(self.report(3, "r.json"), "no result: .*failed")
 
 
 if __name__ == "__main__":

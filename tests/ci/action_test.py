@@ -157,7 +157,7 @@ class RunTest(JobTest):
         job = self.job(1, {"verbs": "check diff", "arguments": "--accept-doubt cut-off"})
         self.assertEqual(job.log.count("[cut-off] (accepted)"), job.log.count("[cut-off]"))
         self.assertIn("[cut-off] (accepted)", job.log)
-        self.assertIn("kelpie drive gave no result", self.job(3, {"verbs": "check drive"}).log)
+        self.assertRegex(self.job(3, {"verbs": "check drive"}).log, "kelpie drive .*no result")
         self.assertIn("the comparison failed", self.job(3, {"verbs": "diff", "arguments": "--only absent"}).log)
         self.assertIn("the input verbs must", self.job(3, {"verbs": "check; true"}).log)
 

@@ -128,7 +128,7 @@ class ExplorerTest(RepositoryTest):
         self.explore(1, "run", *SHOP)
         short = f'"{order[:8]}~"'
         self.assertIn(f"but charged has {short} (added by event 8 ", self.visible(".reason"))
-        self.assertIn("Added to charged by event 8 (payments.log:3) Charge, 440 ms earlier", self.visible(".why"))
+        self.assertRegex(self.visible(".why"), r"Added to charged .* 8 \(payments.log:3\) Charge, 440 ms")
         self.assertEqual(self.visible(".pins .what"), f"Charge(order = {short}, amount = 1250)added to charged")
         self.assertEqual(self.visible(".named .in-question"), f"charged has {short}")
         self.assertEqual(self.text(".conjunct.false mark"), f'"{order}"')
@@ -148,7 +148,7 @@ class ExplorerTest(RepositoryTest):
                  {"msg": "joined", "g": 2}, {"msg": "admitted", "g": 2}]
         self.write("app.jsonl", "".join(json.dumps({"level": "INFO", **line}) + "\n" for line in lines))
         self.explore(1, "app.jsonl", *spec, "--map", "M.tla", "--show-ignored")
-        self.assertIn("item 1 of q was written by event 1 (app.jsonl:1) Join", self.text(".why"))
+        self.assertRegex(self.text(".why"), r"item 1 of q .* 1 \(app.jsonl:1\) Join")
         self.assertIn(f'"request" path="/join" trace={2**60 + 1}', self.text(".screen .rest"))
 
     def test_a_large_state_begins_with_what_the_step_names(self):

@@ -107,7 +107,7 @@ class SarifTest(FormatTest):
         self.kelpie(1, "check", "runs/good.jsonl", "--spec", "specs/Live.tla", "--sarif", "out.sarif")
         [result] = self.results()
         self.assertEqual(result["ruleId"], "violation/property")
-        self.assertIn("the property Stays does not hold", result["message"]["text"])
+        self.assertRegex(result["message"]["text"], "violated .* property Stays")
         self.assertIn(place_of(result["locations"][0]), [("specs/Live.tla", 3), ("runs/good.jsonl", 2)])
 
     def test_when_every_node_is_stuck_each_one_s_next_line_is_shown(self):

@@ -35,7 +35,7 @@ class GateTest(RepositoryTest):
         run = self.check(2, "part/1.jsonl", "runs/good.jsonl", "--require-coverage", "--junit", "j.xml",
                          "--html", "h.html", "--sarif", "s.sarif", "--markdown", "m.md")
         for text in [run.stdout] + [self.read(name) for name in ("j.xml", "h.html", "s.sarif", "m.md")]:
-            self.assertIn("--require-coverage found actions that were never taken: Clear, Label", text)
+            self.assertRegex(text, "--require-coverage .*never taken: Clear, Label")
         self.assertNotIn("--require-coverage found", self.check(1, "runs/bad.jsonl", "--require-coverage").stdout)
 
     def test_strict_still_rejects_unread_input(self):

@@ -49,7 +49,7 @@ class Arguments(EvidenceTest):
 
     def test_a_folder_with_traces_and_other_modules_is_refused(self):
         self.write(renamed("Third", "bad/"))
-        self.assertIn("bad: error: the folder has both", self.check(3, "good", "--spec", "Lock.tla", "bad"))
+        self.assert_wording(self.check(3, "good", "--spec", "Lock.tla", "bad"), "bad: error")
 
     def test_a_folder_of_specifications_without_one_is_refused(self):
         text = self.check(3, "good", "--spec", "Lock.tla", "--spec", "bad")

@@ -60,7 +60,7 @@ class ClocksTest(unittest.TestCase):
         runs = [100, "Grant 1", 101, 105, "Grant 2", "Drop 1"], [7000, 7001, "Grant 1", "Grant 2", 7009, "Drop 1", 7010]
         code, text = self.diff(*runs)
         self.assertEqual(code, 0, text)
-        self.assertIn("note: readings of real clocks were not compared: now, t, until", text)
+        self.assertRegex(text, "clocks .*: now, t, until")
         self.assertEqual(self.diff(*runs, clocks=())[0], 1)
         self.assertEqual(self.diff(*runs, clocks=("t", "now"))[0], 1)
 

@@ -160,7 +160,7 @@ class GroupsTest(TillTest):
 
         self.record_both(leasing(4), leasing(1), is_log=True)
         text = self.diff(0)
-        self.assertRegex(text, r"^there is no finding, but 1 time is shorter in the head\n")
+        self.assert_wording(text, "no finding", " 1 ")
         self.assertNotRegex(text.replace("--fail-faster", ""), "(?i)faster|no regression")
         self.assertEqual(len(self.result()["faster"]), 1)
         title = "median time from `* Lease order=*` to `* Expire order=*` for the same order"

@@ -213,7 +213,7 @@ class HiddenChangesTest(TillTest):
             self.record("base", mails(count))
             self.record("head", mails(count))
             found = self.diff(exit_code)
-        self.assertRegex(found, r"50 % of the lines of the base .* one run only.*INFO mailed.*\[uncompared-field\]")
+        self.assertRegex(found, r"50 % .* base .*INFO mailed.*\[uncompared-field\]")
 
     def test_a_constant_links_no_lines(self):
         def requests(*paths):

@@ -49,7 +49,7 @@ class SideEffectsTest(TillTest):
     def test_an_action_that_occurs_as_often_as_before_is_no_finding(self):
         self.record((12, 1), (12, 3))
         self.assertEqual(self.actions(), ["higher action: Ask"])
-        self.assertIn("occur about as often as before: Enter, Leave", self.diff(1, *MAP))
+        self.assert_wording(self.diff(1, *MAP), "note:", "Enter, Leave")
 
     def test_an_action_that_occurs_less_often_is_a_finding(self):
         self.record((20, 1), (12, 3))

@@ -78,14 +78,13 @@ class RunsTest(GateTest):
             self.check(0, "good.log", "--map", "M.tla", "--require-end", "--strict")
             self.assertIn("EndsFree", self.check(1, "held.log", "--map", "M.tla"))
             self.assertIn("[open-obligation]", self.check(2, "again.log", "--map", "M.tla"))
-            self.assertRegex(self.check(2, "again.log", "--map", "M.tla", "--require-end"),
-                             "again.log:4 comes after the end of (the run|bob) at again.log:3")
+            self.assert_wording(self.check(2, "again.log", "--map", "M.tla", "--require-end"),
+                                "cause: again.log:4", "again.log:3")
 
     def test_the_end_of_one_process_is_not_that_of_another(self):
         self.write(LOCK, mapping(log_fields=ENDING.replace("[", "[node |-> event.who, ")),
                    {"t.log": lines(*["acquire ann", "release ann"] * 6000, "acquire bob", "release bob", "exit bob")})
-        self.assertIn("ann has no end, and stops at t.log:12000",
-                      self.check(2, "t.log", "--map", "M.tla", "--require-end"))
+        self.assert_wording(self.check(2, "t.log", "--map", "M.tla", "--require-end"), "cause: ann", "t.log:12000")
 
     def test_law_no_presentation_of_a_crashed_run_passes(self):
         def law(seed):
@@ -134,7 +133,7 @@ Next == Start \\/ Stop \\/ Fail \\/ Admin
         self.check(0, "b.log", "--map", "M.tla", "--base-coverage", "b.json")
         for report in (self.check(2, "b.log", "--map", "M.tla", "--base-coverage", "a.json"),
                        self.run_verb(2, "report", "b.json", "--base-coverage", "a.json")):
-            self.assertIn("--base-coverage found actions that were never taken: Release", report)
+            self.assertRegex(report, "--base-coverage .*never taken: Release")
         self.write({"c.json": (self.folder / "a.json").read_text().replace('"Lock"', '"Other"')})
         self.assertIn("none of these checks", self.check(3, "b.log", "--map", "M.tla", "--base-coverage", "c.json"))
 
@@ -178,7 +177,7 @@ class ReportTest(GateTest):
             self.assertIn(reason, self.run_verb(3 if "no result" in reason else 2, "report", "front.json", "back.json"))
             self.write({name: before})
         (self.folder / "back.log").unlink()
-        self.assertIn("1 input that this machine lacks", self.run_verb(0, "report", "front.json", "back.json"))
+        self.assert_wording(self.run_verb(0, "report", "front.json", "back.json"), "note:", "1 input")
         self.write({"front2.log": lines("release ann")})
         self.assertIn("it lacks front2.log", self.run_verb(2, "report", "front.json", "back.json"))
 
@@ -235,17 +234,17 @@ class ReportTest(GateTest):
                 (self.folder / old).unlink()
                 self.assertIn(f"other inputs: {new} ", self.run_verb(2, "report", "all.json"))
                 (self.folder / new).unlink()
-                self.assertIn(f"if you moved or deleted {old},", self.run_verb(0, "report", "all.json"))
+                self.assert_wording(self.run_verb(0, "report", "all.json"), "note:", old)
                 self.write({old: text})
         (self.folder / "Words.tla").rename(self.folder / "first/Words.tla")
-        self.assertIn("if you moved or deleted Words.tla,", self.run_verb(0, "report", "all.json"))
+        self.assert_wording(self.run_verb(0, "report", "all.json"), "note:", "Words.tla")
 
     def test_the_reporting_job_may_lack_a_generated_model_file(self):
         self.write({"Lock.trace.cfg": LOCK["Lock.cfg"] + "\n\\* generated\n"})
         self.check(0, "--save-json", "all.json")
         (self.folder / "Lock.trace.cfg").unlink()
         output = self.run_verb(0, "report", "all.json")
-        self.assertIn("if you moved or deleted Lock.trace.cfg,", output)
+        self.assert_wording(output, "note:", "Lock.trace.cfg")
         self.assertEqual(output.count("note:"), 1)
 
     def test_a_named_model_file_makes_only_what_it_inherits_an_input(self):
@@ -274,8 +273,8 @@ class ReportTest(GateTest):
         self.write({"t.jsonl": json_lines({"action": name, "args": {"w": "ann"}} for name in ("Acquire", "Release"))
                     + '{"act'})
         self.check(2, "t.jsonl", "--spec", "Lock.tla", "--strict", "--save-json", "t.json")
-        self.assertIn("give --accept-doubt cut-off to the verb that wrote it",
-                      self.run_verb(2, "report", "t.json", "--accept-doubt", "cut-off"))
+        self.assert_wording(self.run_verb(2, "report", "t.json", "--accept-doubt", "cut-off"),
+                            "note:", "--accept-doubt cut-off")
 
     def test_a_failure_is_one_json_object_and_no_result(self):
         for words, text in ((["absent.json"], "absent.json"), (["front.json"], "`back` has no result"),
@@ -284,7 +283,7 @@ class ReportTest(GateTest):
             self.assertEqual((done.returncode, json.loads(done.stdout)["exit"]), (3, 3))
             self.assertIn(text, json.loads(done.stdout)["error"]["message"])
         self.write({"failed.json": done.stdout})
-        self.assertIn("the call that wrote it failed", self.run_verb(3, "report", "failed.json"))
+        self.assert_wording(self.run_verb(3, "report", "failed.json"), "failed.json: error")
 
     def test_no_older_report_outlives_a_call_without_a_result(self):
         options = {"--html": "r.html", "--junit": "r.xml", "--sarif": "r.sarif", "--lcov": "r.info",
@@ -313,7 +312,7 @@ class ReportTest(GateTest):
         results = ["front.json", "back.json", "diff.json", "bench.json"]
         self.assertIn("drift: the head differs", self.run_verb(1, "diff", "--save-json", "diff.json"))
         self.assertIn("the diff `drift` has no result", self.run_verb(3, "report", *results[:2]))
-        self.assertIn("the benchmarks have no result", self.run_verb(3, "report", *results[:3]))
+        self.assert_wording(self.run_verb(3, "report", *results[:3]), "kelpie.toml:16: error")
         self.run_verb(1, "report", *results, "--save-json", "all.json", "--sarif", "r.sarif", "--html", "r.html")
         self.assertRegex((self.folder / "summary.md").read_text(),
                          '(?s)4 checks: 1 violates, 3 conform.*gained  ignored lines.*No path is slower')

@@ -30,9 +30,9 @@ class NotationsTest(TillTest):
                 self.batch("head", "", form)
                 found = self.diff(0, *options, *["--strict"] * (not options))
                 self.assertRegex(found, r"compared: (bill, )?build, caller, customer, (id|o), pid \[guessed-ids\]")
-                self.assertRegex(found, r"names of the machine or the build: zone in .* \(z\d+, then z\d+\)")
+                self.assertRegex(found, r"ids.*: zone in .* \(z\d+, then z\d+\)")
                 self.batch("head", "machine", form)
-                self.assertRegex(self.diff(0, *options, "--ignore", "time"), "heartbeat`, changed only as the time")
+                self.assertRegex(self.diff(0, *options, "--ignore", "time"), "note: .*heartbeat`.*--same-machine")
                 self.assertIn("heartbeat", self.diff(1, *options, "--ignore", "time", "--same-machine"))
         self.assertIn("customer in the line of Pay", self.result(*MAP)["id_fields"])
 

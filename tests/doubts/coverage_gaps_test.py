@@ -29,10 +29,10 @@ class CoverageGapsTest(EvidenceTest):
         take, give = ({"op": op, "who": "ann"} for op in ("acquire", "release"))
         self.write(LOCK, mapping(), {"a.log": json_lines([take]), "b.log": json_lines([take, give])})
         text = " ".join(self.check(2, "a.log", "--map", "M.tla", "--strict").split())
-        self.assertIn("check all runs together with --require-coverage", text)
+        self.assertIn("--require-coverage", text)
         self.check(0, "a.log", "b.log", "--map", "M.tla", "--strict", "--require-coverage")
         self.assertIn("add a run", self.check(2, "a.log", "--map", "M.tla", "--require-coverage"))
-        self.assertIn('remove any rule for it and list it in the mapping, as in Unlogged == {"Release"}', text)
+        self.assertRegex(text, r'remove .*rule.* Unlogged == \{"Release"}')
         self.write(mapping('Unlogged == {"Release"}\nMapping == event.op = "acquire" /\\ Acquire(event.who)'))
         self.check(0, "a.log", "--map", "M.tla", "--strict")
 

@@ -37,7 +37,7 @@ class Nodes(GuessTest):
         for log_fields in (None, "<<>>"):
             self.use(self.IN_TURNS, log_fields)
             text = self.check(0, "logs", *CHECK, "--strict")
-            self.assertIn("order: the time stamps of 2 files\n", text)
+            self.assertRegex(text, "order: .*time stamps .*2 files\n")
             self.assertNotIn("warning", text)
         basis = self.check_json(0, "logs", *CHECK)["basis"]
         self.assertEqual(basis["order"], {"by": "time_stamps", "files": 2, "stamped_files": 2, "clock_error_ns": 0})
@@ -78,7 +78,7 @@ class Nodes(GuessTest):
         self.check(0, "logs", *CHECK)
         self.write({"logs/cy.log": "op=acquire who=cy\n"})
         self.assertIn("no time stamps", self.check(3, "logs", *CHECK))
-        self.assertIn("no time stamp was found", self.check(3, "logs/cy.log", *CHECK))
+        self.assertRegex(self.check(3, "logs/cy.log", *CHECK), r"\[log-fields].*`clock_error`.*no time stamp")
 
     def test_equal_stamps_of_two_files_may_have_any_order(self):
         self.use({"logs/ann.log": holds("ann", (10, 20)), "logs/bob.log": holds("bob", (0, 10), (20, 30))})
@@ -275,7 +275,7 @@ class Files(GuessTest):
     def test_a_copied_line_is_no_violation(self):
         lines = holds("ann", (0, 10), (20, 30))
         self.use({"logs/combined.log": lines, "logs/error.log": lines.splitlines(True)[1]})
-        self.assertIn("without this file the log conforms [copied-lines]", self.check(2, "logs", *CHECK))
+        self.assertRegex(self.check(2, "logs", *CHECK), r"error.log: .* conforms \[copied-lines]")
 
     def test_copied_noise_is_no_doubt(self):
         noise = f"{stamp(15)} ERROR timeout\n"
@@ -367,7 +367,7 @@ Seen == {LogLines[i].s : i \\in {j \\in DOMAIN LogLines : "s" \\in DOMAIN LogLin
                    {"Vote.tla": self.VOTE, "Vote.cfg": "INIT Init\nNEXT Next\nCONSTANT Server = {s1, s2, s3}\n",
                     "M.cfg": "INIT Init\nNEXT Next\nCONSTANT Server <- Seen\n",
                     "one.log": "op=grant s=x\nop=lead\n", "two.log": "op=grant s=x\nop=grant s=y\nop=lead\n"})
-        self.assertIn("from the log: Server has 2 elements", self.check(0, "two.log", *CHECK, "--strict"))
+        self.assertRegex(self.check(0, "two.log", *CHECK, "--strict"), "the log: Server .*2 elements")
         self.assertIn("violates at one.log:2 [smaller-set]", self.check(2, "one.log", *CHECK, "--strict"))
         self.check(0, "one.log", *CHECK, "--strict", "--constant", 'Server={"x"}')
 

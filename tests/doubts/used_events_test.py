@@ -108,7 +108,7 @@ class UsedEvents(EvidenceTest):
 
         end = [{"kind": "end"}]
         self.check(0, *run(0, end, end), "--strict", "--require-end")
-        self.assertIn("lists the node b, which has no event", self.check(2, *run(0, end, []), "--require-end"))
+        self.assert_wording(self.check(2, *run(0, end, []), "--require-end"), "cause:", "node b")
         self.assertIn("[silent-node]", self.check(2, *run(0, end, []), "--strict"))
         self.assertIn("[quiet-node]", self.check(0, *run(0, [], []), "--strict"))
         self.assertIn("Cleared: pending", self.check(2, *run(9, end, [])))

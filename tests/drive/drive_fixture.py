@@ -5,10 +5,10 @@ import subprocess
 import sys
 import tempfile
 import textwrap
-import unittest
 from pathlib import Path
 
-sys.path.append(str(Path(__file__).resolve().parents[1] / "support"))  # for seeds.py and time_limits.py
+sys.path.append(str(Path(__file__).resolve().parents[1] / "support"))  # for seeds.py and its neighbors
+from golden import GoldenTest  # noqa: E402
 
 SOURCE = Path(__file__).resolve().parents[2]
 RING = SOURCE / "examples/drive/ring"
@@ -55,7 +55,7 @@ with open("requests" + os.environ["KELPIE_JOB"], "a", buffering=1) as log:
 """
 
 
-class DriveTest(unittest.TestCase):
+class DriveTest(GoldenTest):
     maxDiff = None
 
     def setUp(self):

@@ -22,7 +22,7 @@ class PassesTest(DriveTest):
     def test_a_missing_output_is_a_doubt(self):
         for condition in "s.n == 3", "True":
             self.counter(f"if action == 'Read' and {condition}: return")
-            self.assertIn("the output v of Read is missing", self.text(2))
+            self.assertRegex(self.text(2), r" v of Read .*\[missing-output]")
 
     def test_an_adapter_says_which_guards_are_probed(self):
         lacks_guard = "if action == 'Add': s.n += k; return"
@@ -50,7 +50,7 @@ class PassesTest(DriveTest):
     def test_an_input_that_never_takes_effect_is_a_doubt(self):
         for answer in {"outcome": "failed"}, {"steps": []}:
             self.counter(f"if action == 'Reset': return {answer}")
-            self.assertRegex(self.text(2), r"(?s)input Reset never took effect.*to resolve unused-input: ")
+            self.assertRegex(self.text(2), r"(?s)input Reset [^\n]*\[unused-input].*to resolve unused-input: ")
             self.drive(0, "--accept-doubt", "unused-input")
         self.counter("if action == 'Reset' and len(s.history) % 2: return {'outcome': 'failed'}")
         self.drive(0)
@@ -73,7 +73,7 @@ class PassesTest(DriveTest):
     def test_guards_without_probes_are_named(self):
         self.counter(probes=["Add: n + k"])
         text = self.text(0, "--strict")
-        self.assertIn("Reset was not probed, and sent only where this holds: n > 0", text)
+        self.assertRegex(text, r"Reset .*: n > 0 \[unprobed-guard]")
         self.assertEqual(text.count("not probed"), 1)
 
     def test_a_single_guard_is_probed(self):
@@ -107,7 +107,7 @@ class PassesTest(DriveTest):
             self.adapter({"Ask": [], "Free": []}, grant % "'Free' not in s.history", observe)
             result = self.violation()
             self.assertEqual(shrunk(result), ["Ask", "Free", "Ask"])
-            self.assertIn("the fair action Grant is enabled", result["explanations"][0]["remark"])
+            self.assert_wording(result["explanations"][0]["remark"], "Grant")
             self.drive(0, "--hidden", "Grant")
         self.adapter({"Ask": [], "Free": []})
         self.drive(0)
@@ -162,7 +162,7 @@ class ReplaysTest(DriveTest):
 
     def test_a_shrunk_run_is_confirmed_in_a_new_process(self):
         self.counter(self.COUNT_RUNS + "if action == 'Read' and runs > 20: return REFUSED")
-        self.assertIn("a new adapter process does not reproduce it", self.text(1))
+        self.assert_wording(self.text(1), "`init`")
         self.adapter(COUNTER_INPUTS, "if action == 'Read': return REFUSED")
         self.assertTrue(self.drive(1)["failure"]["confirmed"])
 

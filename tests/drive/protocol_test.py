@@ -99,7 +99,7 @@ class RequestsTest(DriveTest):
         self.adapter({"Tick": ["now"]}, "if action == 'Tick': return {'args': {'by': 1}}")
         self.assertEqual(self.drive(0)["drawn"], ["Tick"])
         self.write("Spec.tla", (self.root / "Spec.tla").read_text().replace(": Tick(by, now)", ": Tick(by, 2 * now)"))
-        self.assertIn("bound the set in the model file", self.text(3))
+        self.assert_wording(self.text(3), "hint:", "Tick")
 
 
 class OutcomesTest(DriveTest):
@@ -154,11 +154,11 @@ class OutcomesTest(DriveTest):
 
     def test_runs_without_any_input_are_no_pass(self):
         self.adapter({"Reset": []})
-        self.assertIn("no input was ever enabled", self.text(3))
+        self.assertIn("error[nothing-observed]", self.text(3))
 
     def test_unknown_ends_the_run(self):
         self.counter("if action == 'Add': return {'outcome': 'unknown'}")
-        self.assertIn("the input Add never took effect", self.text(2, "--runs", 5, "--depth", 100))
+        self.assertRegex(self.text(2, "--runs", 5, "--depth", 100), r"input Add .*\[unused-input]")
         names = [one.get("action") or one["kind"] for one in self.take_requests()]
         self.assertEqual({after for name, after in zip(names, names[1:]) if name == "Add"}, {"init"})
 

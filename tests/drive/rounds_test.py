@@ -254,7 +254,7 @@ class RoundsTest(DriveTest):
         self.lock(never_woken, "answer['idle'] = True")
         result = self.violation()
         self.assertEqual(sorted(text.split()[0] for text in shrunk(result)), ["Lock", "Lock", "Unlock"])
-        self.assertIn("open call of the fair action Lock", result["explanations"][0]["remark"])
+        self.assert_wording(result["explanations"][0]["remark"], "Lock")
         self.lock(["while s.holder: yield WAIT"], "answer['idle'] = True")
         self.write("Spec.cfg", "INIT Init\nNEXT Next")
         self.assertIn("no SPECIFICATION with WF or SF", self.text(2, "--runs", 4))

@@ -65,7 +65,7 @@ class StrategiesTest(DriveTest):
         self.spec(SAFE)
         self.adapter(SAFE_INPUTS)
         self.assertGreaterEqual(self.drive(0, "--strategy", "aim", "--goal", "right = 6")["goals"][0]["reached"], 30)
-        self.assertIn("no run reached the goal right = 8", self.text(0, "--goal", "right = 8"))
+        self.assertRegex(self.text(0, "--goal", "right = 8"), r"right = 8 \[missed-goal]")
 
     def test_aim_goes_to_the_gaps_of_a_coverage_file(self):
         self.spec(SAFE)
@@ -188,7 +188,7 @@ class ReplayTest(DriveTest):
         result = json.loads(self.kelpie(0, "drive", "--json"))["drives"][0]
         self.assertEqual((result["name"], len(result["replays"]), result["runs"]), ("counter", 2, 7))
         self.assertIn('tests="3"', (self.root / "reports/junit.xml").read_text())
-        self.assertIn("no drive has the name", self.kelpie(3, "drive", "--only", "saved"))
+        self.assertRegex(self.kelpie(3, "drive", "--only", "saved"), "kelpie.toml: error: .*`saved`")
         self.write("kelpie.toml", '[[drive]]\nname = "a"\ncommand = "true"\nstrategy = "best"\n')
         self.assertIn("kelpie.toml:4", self.kelpie(3, "drive"))
 

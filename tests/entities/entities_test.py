@@ -114,7 +114,7 @@ class Keys(EntityTest):
         self.write(JOB, mapping("Entities == {event.job}\nAllEntities == 1\n", rules=rules),
                    {"t.log": log("a submit, b run 1")})
         self.check(0, "t.log", *CHECK)
-        self.assertIn("need a mapping that defines Entities", self.check(3, "t.log", *CHECK, "--entity", "a"))
+        self.assertRegex(self.check(3, "t.log", *CHECK, "--entity", "a"), r"error\[entities]: --entity")
 
     def test_an_example_shows_the_end_of_a_long_line(self):
         lines = json_lines({"context": "é" * 200, "job": "a", "op": op} for op in ("submit", "lose"))
@@ -125,7 +125,7 @@ class Keys(EntityTest):
         self.use(KEYS, {"a.log": log("a submit, b submit"), "b.log": log("a submit")})
         done = run_verb(self.folder, "diff", "a.log", "b.log", *CHECK)
         self.assertEqual(done.returncode, 3, done.stdout)
-        self.assertIn("cannot use a mapping that defines Entities", done.stdout + done.stderr)
+        self.assertIn("error[entities]", done.stdout + done.stderr)
 
     def test_a_line_with_several_keys_goes_to_each(self):
         self.use("Entities == {event.jobs[i] : i \\in DOMAIN event.jobs}\n", {"t.log": json_lines(
@@ -216,7 +216,7 @@ class Lives(EntityTest):
         self.use(KEYS + "Hidden == [Lose |-> 1]\n", "a submit, b submit, a run 1, b run 1, a retry, b run 2")
         self.assertEqual([failure[:2] for failure in self.failures(1)], [("b", 6)])
         self.write({"t.log": log("a submit, a run 1, a retry")})
-        self.assertIn("1 hidden step in all entities", self.check(0, "t.log", *CHECK))
+        self.assertRegex(self.check(0, "t.log", *CHECK), r"\b1 hidden step .*entities")
 
     def test_liveness_is_pending_until_the_run_has_ended(self):
         lines = ",".join(["b submit", "c submit"] + life("a"))
@@ -340,7 +340,7 @@ Avoids == []("w" \\in seen => [](seen # {"w", "x"} /\\ "z" \\notin seen))
 class Memory(EntityTest):
     def test_too_many_open_entities_are_an_error(self):
         self.use(KEYS, ",".join(f"j{i} submit" for i in range(2000)))
-        self.assertIn("too many entities are open", self.check(3, "t.log", *CHECK, "--max-entities", "640"))
+        self.assertIn("error[max-entities]", self.check(3, "t.log", *CHECK, "--max-entities", "640"))
 
     def test_a_forgotten_key_that_is_used_again_is_inconclusive(self):
         lives = [words for i in range(2000) for words in life(f"j{i}")]
@@ -406,7 +406,7 @@ class Order(EntityTest):
         self.use(KEYS, {"t.log": stamped((9000, "a submit"), (0, "b submit"))})
         self.assertNotIn("time-goes-back", self.check(0, "t.log", *CHECK))
         self.write({"t.log": stamped((2, "a run 1"), (1, "a submit"))})
-        self.assertIn("t.log:2: the time stamp of this line is before", self.check(2, "t.log", *CHECK))
+        self.assertRegex(self.check(2, "t.log", *CHECK), r"t.log:2: .*\[time-goes-back]")
         self.check(1, "t.log", *CHECK, "--order", "file")
 
     def test_a_line_that_comes_long_after_its_entity_has_failed_withdraws_the_verdict(self):

@@ -153,7 +153,7 @@ class LaterLinesTest(CauseTest):
         lines = [install("b"), change("b", 1), *counts, change("a", 51)]
         self.outcome(0, lines, *self.ACCEPT, "--strict")
         result = self.outcome(2, [*lines, change("a", 1)], *self.ACCEPT, "--strict")
-        self.assertIn("--strict found advice to follow: accepted-cause a.log:6", result["text"])
+        self.assertRegex(result["text"], "--strict .*: accepted-cause a.log:6")
         self.check(0, *CHECK, *self.ACCEPT, "--strict", "--accept-doubt", "accepted-cause")
 
     def test_they_are_checked_where_the_entity_begins_anew(self) -> None:

@@ -270,7 +270,7 @@ class Deadlines(EvidenceTest):
         self.use_times("CONSTANT Times\nAll == Nat \\ {7}", "Times <- All")
         lines = (self.folder / "Hold.tla").read_text().splitlines()
         number = next(i for i, line in enumerate(lines, 1) if line.startswith("Next"))
-        self.assertIn(f"Hold.tla:{number}: entities took each step of Tick", self.check(1, *CHECK))
+        self.assertRegex(self.check(1, *CHECK), rf"Hold.tla:{number}: .*Tick.*\[every-tick]")
 
     def test_ticks_do_not_crowd_the_lines_of_an_entity_out_of_its_report(self) -> None:
         idle = [(50, "renew", "a"), *((t, "ping", "") for t in range(1, 400, 14))]
@@ -333,8 +333,7 @@ class Deadlines(EvidenceTest):
             self.write(files(BY_STAMP.replace("LineTime", time) + RULES), {"t.log": text})
             for options in (), ("--jobs", "2"), ("--checkpoint", "c"):
                 with self.subTest(text=text, options=options):
-                    self.assertRegex(self.check(2, *CHECK, *options),
-                                     "t.log:3: the time of this line is before that of t.log:2, .*behind-clock")
+                    self.assertRegex(self.check(2, *CHECK, *options), r"t.log:3: .*t.log:2, .*\[behind-clock]")
         self.write(files(), mapping(BY_STAMP + RULES, "[clock_error |-> 0]", "Hold, Kelpie"),
                    {"t.log": stamped(*by_case)})
         self.assertEqual(failures_of(self.check_json(1, *CHECK)), {"b": 4})

@@ -58,7 +58,7 @@ class HiddenSteps(EvidenceTest):
         self.write({"t.log": log([(key, op) for op in ops for key in "abcde"])})
         for jobs in "12":
             self.assertEqual(self.counts("t.log", "M.tla", "--jobs", jobs), self.plain(ops, 5))
-        self.assertIn("10 hidden steps in all entities", self.check(0, "t.log", "--map", "M.tla", *HIDDEN, "--strict"))
+        self.assertRegex(self.check(0, "t.log", "--map", "M.tla", *HIDDEN, "--strict"), r"\b10 hidden steps .*entities")
 
     def test_a_step_that_no_line_needs_is_not_counted(self) -> None:
         self.write({"t.log": log([("a", "look"), ("a", "use")])})

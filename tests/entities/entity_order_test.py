@@ -39,7 +39,7 @@ class OneKey(EvidenceTest):
     def test_a_late_step_has_a_doubt_until_an_order_is_declared_even_if_both_orders_conform(self) -> None:
         for steps in "11+ann 11-ann 10+ann 11-ann", "12+ann 12-ann 10+bob 11-bob":
             self.expect(2, "<<>>", log(steps))
-            self.assertIn("a.log:3: the time stamp of this line is before", self.check(2, "a.log", "--map", "M.tla"))
+            self.assertRegex(self.check(2, "a.log", "--map", "M.tla"), r"a.log:3: .*\[time-goes-back]")
             self.expect(0, TIMES, log(steps))
             self.write(mapping(RULES + ONE_KEY, "[seq |-> LineNumber]", extends="Lock, Kelpie"))
             self.check(0, "a.log", *OPTIONS)
@@ -170,7 +170,7 @@ class Jobs(EvidenceTest):
         self.write_spec()
         self.write(mapping(JOB_RULES, extends="Job, Kelpie"), {"t.log": json_lines([step, {"op": "hold"}])})
         first = run_verb(self.folder, "check", *CHECK)
-        self.assertIn("  a line without a key\n", first.stdout)
+        self.assert_wording(first.stdout, "without a key")
         command = re.findall(r"replay: kelpie check (.*)", first.stdout)[0]
         self.assertIn("t.log:2", self.check(first.returncode, *shlex.split(command)))
 
@@ -178,7 +178,7 @@ class Jobs(EvidenceTest):
         self.write_spec()
         self.write_logs(one="boot@0", other="open@0.5 close@30")
         text = self.check(2, "run", *OPTIONS[:2])
-        self.assertIn("a mapping without Entities, or clock_error |-> 0", text)
+        self.assertRegex(text, r"entity-late-line .*Entities.*clock_error \|-> 0")
         self.assertNotIn("--entity KEY", text)
         for rules, error in (JOB_RULES.partition("\n")[2], 1), (JOB_RULES, 0):
             self.write(mapping(rules, f"[clock_error |-> {error}]", "Job, Kelpie"))

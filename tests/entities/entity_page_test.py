@@ -53,7 +53,7 @@ class PageTest(EntityTest):
         self.assertEqual(self.keys(), {TOO_LARGE: ["b a.log:6", "d a.log:9"], NOT_OPEN: ["c a.log:7"]})
         self.assertEqual(self.bars(), [f"1 failure from event {number}" for number in (6, 7, 9)])
         self.assertIn("Every failure is listed", self.read("p.html"))
-        self.assertIn("the last line read, at event 10.", self.read("p.html"))
+        self.assertRegex(self.read("p.html"), r"axis[^<]* event 10\.")
         self.assert_report_has_the_same_page(1, "a.log", *MAP)
 
     def test_stamps_are_the_axis_whatever_orders_the_lines(self):
@@ -67,7 +67,7 @@ class PageTest(EntityTest):
                 self.write(mapping(ENTITIES + RULES, fields, extends="Job"))
                 self.check(1, log, *MAP, *PAGE)
                 self.assertEqual(self.bars(), ["2 failures from 2026-03-01 10:01", "1 failure from 2026-03-01 11:01"])
-                self.assertIn("the last line read, at 2026-03-01 12:00.", self.read("p.html"))
+                self.assertRegex(self.read("p.html"), r"axis[^<]* 2026-03-01 12:00\.")
 
     def test_dates_follow_the_calendar(self):
         for date in ("2000-02-29", "2024-12-31", "2100-03-01"):

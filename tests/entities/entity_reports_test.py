@@ -105,8 +105,8 @@ class TextTest(EntityTest):
         self.check(2, "a.log", *MAP, "--config", "Live.cfg")
         text = self.check(0, "a.log", *MAP, "--config", "Live.cfg", "--accept-doubt", "open-obligation")
         self.assertIn("a.log: conforms to Job: 2 entities, 1 open, 1 pending\n", text)
-        self.assertIn("Ends of entity b, whose last line is a.log:2", text)
-        self.assertIn("no relation between entities was checked", text)
+        self.assertRegex(text, "Ends of entity b, .*a.log:2")
+        self.assert_wording(text, "relation")
         self.write({"a.log": json_lines(GOOD[:2])})
         self.assertIn("--strict found", self.check(2, "a.log", *MAP, "--strict"))
 

@@ -272,7 +272,8 @@ class OwnershipLaws(SlicingLawTest):
     def test_a_hidden_batch_is_refused(self):
         self.write_checks(SPEC, MAPPING, first_forms(TABLE))
         self.write({"0.log": json_lines(parse_log("put:a"))})
-        self.assertIn("in the hidden action Purge", self.check(3, "0.log", "--map", "Sliced.tla", "--hidden", "Purge"))
+        self.assert_wording(self.check(3, "0.log", "--map", "Sliced.tla", "--hidden", "Purge"),
+                            "[model-conflict]", "Purge")
 
     def test_law_sliced_and_whole_checks_agree(self):
         verdicts = set()

@@ -82,7 +82,7 @@ class Ownership(EvidenceTest):
 
     def test_a_message_from_the_line_must_show_where_its_id_is(self):
         self.write_check(CALLS, "Entities == {event.id}\n" + CALL_RULES + "Handle(event.message)", "request a")
-        self.assertIn("in a record that the rule writes out", self.check(3, "a.log", "--map", "M.tla"))
+        self.assert_wording(self.check(3, "a.log", "--map", "M.tla"), "[model-conflict]")
 
     def test_a_job_queue_with_a_batch_step(self):
         done = "submit a,submit b,submit c,start a,start b,start c,end a,end b,"

@@ -47,7 +47,7 @@ class SlicedRulesTest(EvidenceTest):
 
     def test_lines_reports_an_id_that_is_not_the_key(self):
         self.write_log(PLAIN, {"op": "odd", "id": "a", "to": "b"})
-        self.assertRegex(self.listed_rules()[0], "^error: .* that Entities gives for the line")
+        self.assert_wording(self.listed_rules()[0], "error: ", "Entities")
 
     def test_each_step_of_a_line_about_all_ids_counts_for_the_coverage(self):
         boot, run = {"op": "boot", "t": 1}, {"op": "run", "id": "a", "t": 1}
@@ -80,7 +80,7 @@ class SlicedRulesTest(EvidenceTest):
         spec = JOBS["Jobs.tla"].replace("CONSTANT Id", "CONSTANTS Id, Paused")
         self.write({"Jobs.tla": spec.replace("Run(j) == ", r"Run(j) == j \notin Paused /\ "),
                     "M.cfg": JOBS["M.cfg"] + 'CONSTANT Paused = {"b"}\n'})
-        self.assertIn("if a constant lists ids, check the whole log", self.check(3, "a.log", "--map", "M.tla"))
+        self.assert_wording(self.check(3, "a.log", "--map", "M.tla"), "[model-conflict]")
 
     def test_a_pass_says_that_each_entity_has_an_order_of_its_own(self):
         """The job a needs the boot before its second run, and b needs it after its stop, which follows that run."""
@@ -101,8 +101,7 @@ class SlicedRulesTest(EvidenceTest):
                 self.write(mapping(rules, fields, "Jobs, Kelpie"))
                 self.check(1, "logs", "--map", "M.tla", "--config", "Whole.cfg")
                 self.write(mapping(KEYS + rules, fields, "Jobs, Kelpie"))
-                self.assertIn("the order of concurrent lines was chosen for each entity separately",
-                              self.check(0, "logs", "--map", "M.tla"))
+                self.assert_wording(self.check(0, "logs", "--map", "M.tla"), "relation", "order")
 
 
 if __name__ == "__main__":

@@ -197,7 +197,7 @@ Next == \E c \in Id : Buy(c)
                             ("0", r"(IF kept = 0 THEN TRUE ELSE event.n = 0) /\ kept' = 1")):
             with self.subTest(rule):
                 self.write_carts(first, rule)
-                self.assertIn("changes a variable that all ids share", self.check(3, "a.log", "--map", "M.tla"))
+                self.assert_wording(self.check(3, "a.log", "--map", "M.tla"), "[model-conflict]")
 
     def test_a_variable_of_the_mapping_may_belong_to_each_id(self):
         own = r"event.n > kept[event.cart] /\ kept' = [kept EXCEPT ![event.cart] = event.n]"
@@ -219,12 +219,12 @@ Next == \E c \in Id : Buy(c)
         self.write_sessions("Entities == {event.id}", SLICED)
         text = self.check(3, "a.log", "--map", "M.tla", "--hidden", "Tick")
         self.assertIn("Sessions.tla:10", text)
-        self.assertIn("`now' = now + 1` concerns several ids, in the hidden action Tick", text)
+        self.assert_wording(text, "[model-conflict]", "`now' = now + 1`", "Tick")
 
     def test_entity_start_has_to_give_a_clock_its_value(self):
         self.write_sessions('Entities == {event.id}\n'
                             'EntityStart == LineNumber < 9999 /\\ state \\in [Id -> {"active"}]', SLICED)
-        self.assertIn("does not give one known value to now", self.check(3, "a.log", "--map", "M.tla"))
+        self.assert_wording(self.check(3, "a.log", "--map", "M.tla"), "[model-conflict]", "now")
 
     def test_an_inconclusive_check_says_whether_it_could_be_sliced(self):
         seen = ("Seen == {LogLines[i].id : i \\in DOMAIN LogLines}\n"
@@ -285,7 +285,8 @@ Next == \E c \in Id : Buy(c)
         text, failed = self.failures("--hidden", "Audit")
         self.assertEqual([(one["entity"], one["line"]) for one in failed], [("2", 4), ("1", 5), ("4", 6)], text)
         self.assertNotIn("this entity>", text)
-        self.assertIn("in the hidden action Transfer", self.check(3, "a.log", "--map", "M.tla", "--hidden", "Transfer"))
+        self.assert_wording(self.check(3, "a.log", "--map", "M.tla", "--hidden", "Transfer"),
+                            "[model-conflict]", "Transfer")
 
     def test_an_action_property_beyond_the_limit_of_the_proof_names_it(self):
         for depth, claim, code, expected in [(3, "state'[s] = state[s]", 1, "Kept"),
@@ -299,7 +300,7 @@ Next == \E c \in Id : Buy(c)
 
     def test_entities_cannot_read_this_entity(self):
         self.write_sessions("Entities == {event.id} \\cup ThisEntity", SLICED)
-        self.assertIn("Entities depends on more than `event`", self.check(3, "a.log", "--map", "M.tla"))
+        self.assertRegex(self.check(3, "a.log", "--map", "M.tla"), r"error: Entities .*`event`.*\[level]")
 
 
 if __name__ == "__main__":

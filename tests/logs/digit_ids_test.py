@@ -89,7 +89,7 @@ class DigitIdsTest(EvidenceTest):
         self.record("head", form, lambda i: 20)
         self.assertNotIn("significant", self.diff(0))
         self.record("head", form, lambda i: 20 if i % 8 else 50)
-        self.assertRegex(self.diff(0, "--strict"), r"only if it triples: from 20[.\d]* ms to 50[.\d]* ms in the 95th")
+        self.assertRegex(self.diff(0, "--strict"), r"triples: from 20[.\d]* ms to 50[.\d]* ms .*95th")
         self.record("head", form, lambda i: 21)
         self.assertIn("less than --min-change", self.diff(0))
 

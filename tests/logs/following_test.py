@@ -133,7 +133,7 @@ class Rotation(FollowingTest):
         self.await_idle()
         self.assertIsNone(self.checker.poll())
         self.append("log.jsonl.1", ups(4))
-        self.assertIn("the order of their lines is unknown", self.result(3)["text"])
+        self.assert_wording(self.result(3)["text"], "error[cannot-read]")
 
     def test_a_longer_copy_in_its_place_is_the_same_log(self):
         self.start({"log.jsonl": ups(1), "next": ups(1, 2) + END})
@@ -145,7 +145,7 @@ class Rotation(FollowingTest):
             self.start({"log.jsonl": ups(1, 2)})
             with self.unseen():
                 self.write({"log.jsonl": lines})
-            self.assertIn("no file beside it is a complete copy", self.result(3)["text"])
+            self.assert_wording(self.result(3)["text"], "error[cannot-read]")
 
     def test_the_search_over_orders_reads_the_rotated_parts_of_a_folder(self):
         for old_name in ("run/a.jsonl.1", "run/a.1.jsonl"):
@@ -334,7 +334,7 @@ class ManyOrders(FollowingTest):
         self.follow(0, "--max-cuts", "1000")
         # Only the second check reads this mapping, which no order satisfies.
         self.write(mapping("Mapping == IF event.n < 4 THEN Mix(event.n) ELSE h = event.n + 2000000", extends="H"))
-        self.assertIn("by their time stamps was inconclusive", self.stop(2)["text"])
+        self.assert_wording(self.stop(2)["text"], "[stamp-order]", "inconclusive")
 
     def test_a_signal_ends_a_search_that_is_stuck(self):
         self.follow(2000000, "--max-cuts", "1000000000")

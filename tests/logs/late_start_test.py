@@ -83,7 +83,8 @@ class LateStartTest(EvidenceTest):
     def test_a_missing_day_affects_only_a_rejection_that_may_depend_on_it(self):
         first = {"a-2026-02-28.log": "acquire ann"}
         self.lock(0, {**first, "a-2026-03-02.log": "release ann"})
-        self.assertIn("no part for the day before", self.lock(2, {**first, "a-2026-03-02.log": "acquire bob"}))
+        self.assertRegex(self.lock(2, {**first, "a-2026-03-02.log": "acquire bob"}),
+                         r"a-2026-03-02.log: .* day .*\[late-start]")
         self.lock(1, {**first, "a-2026-03-02.log": "release ann, release ann"})
         self.lock(1, {"a-2026-03-01.log": "release ann, acquire cy", "a-2026-03-02.log": "acquire bob"})
 

@@ -236,7 +236,7 @@ class Drafts(EvidenceTest):
         files = {"run": json_lines({"op": "lock", "code": 1 if op == "acquire" else 2, "who": who}
                                    for op, who in GOOD * 2)}
         self.assertIn("event.code gives the kind", self.init(files, "--kind", "code"))
-        self.assertIn("the lines have code, op, who", self.init(files, "--kind", "cod", exit_code=3))
+        self.assertRegex(self.init(files, "--kind", "cod", exit_code=3), "hint: .* code, op, who")
 
     def test_a_bound_is_raised_only_if_the_sample_exceeds_it_and_no_later_log_raises_it(self):
         def tries(count):
@@ -268,7 +268,7 @@ class Drafts(EvidenceTest):
                 texts = [lines(form.replace("0N", f"0{second}"), [event]) for second, event in zip(seconds, GOOD)]
                 return {"run/ann.log": "".join(texts[:2]), "run/bob.log": "".join(texts[2:])}
             with self.subTest(form=form):
-                self.assertIn("Time stamps order the files", self.init(run(1, 2, 2, 3)))
+                self.assert_wording(self.init(run(1, 2, 2, 3)), "order:", "clock_error")
                 self.check_draft(0, run(3, 4, 1, 3))
                 self.check_draft(1, run(1, 3, 2, 4))
                 late = {name: "".join(reversed(text.splitlines(True))) for name, text in run(1, 2, 3, 4).items()}

@@ -51,8 +51,8 @@ class MissingStamp(EvidenceTest):
 
     def test_the_error_says_what_the_line_lacks(self):
         for declarations in CASES[0][0], CASES[-1][0].replace(r"now \in Nat /\ now >", "now ="):
-            self.assertIn('evaluation-assert]: the assertion is false: "this line has no time stamp',
-                          self.report(3, declarations, has_stamps=False))
+            self.assertRegex(self.report(3, declarations, has_stamps=False),
+                             r"error\[evaluation-assert]: .*no time stamp.*LineTime")
 
     def test_a_line_with_a_stamp_gets_its_verdict(self):
         for declarations, conjunct in CASES:

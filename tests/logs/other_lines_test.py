@@ -161,7 +161,7 @@ class InitTest(EvidenceTest):
     def test_a_violation_comes_before_a_kind_without_a_rule(self):
         good = "acquire lock for ann\nrelease lock for ann\nacquire lock for bob\nrelease lock for bob\n"
         self.write(LOCK, {"log": good * 5 + "release lock for bob\n" + good + "will try to acquire it later for cy\n"})
-        self.assertIn("report a violation at log:21", self.run_verb(2, "init", "--spec", "Lock.tla", "log"))
+        self.assertIn("violation at log:21", self.run_verb(2, "init", "--spec", "Lock.tla", "log"))
         self.assertIn("(log:21)", self.check(1, *self.CHECK))
 
     def test_a_log_that_is_longer_than_the_sample(self):

@@ -45,7 +45,7 @@ class UnloggedTest(EvidenceTest):
                             'Unlogged == {"Jam"}\nHidden == [Creak |-> 1]'):
             with self.subTest(declaration):
                 self.write(rules(DOOR_RULES + declaration))
-                self.assertIn("declared as not logged: Creak, Jam\n", self.check(0, "a.log", *CHECK, "--strict"))
+                self.assert_wording(self.check(0, "a.log", *CHECK, "--strict"), "Creak, Jam", "declared")
                 vacuity = self.check_json(0, "a.log", *CHECK, "--strict")["vacuity"]
                 self.assertEqual((vacuity["never_taken"], vacuity["unlogged"]), ([], ["Creak", "Jam"]))
                 self.check(0, "a.log", "b.log", *CHECK, "--require-coverage")
@@ -88,7 +88,7 @@ class UnloggedTest(EvidenceTest):
         self.check(0, "a.log", *CHECK, "--strict", "--base-coverage", "base.json")
         report = self.check(2, "b.log", *CHECK, "--strict", "--accept-doubt", "unused-rule", "--base-coverage",
                             "base.json")
-        self.assertIn("--base-coverage found actions that were never taken: Shut", report)
+        self.assertRegex(report, "--base-coverage .*never taken: Shut")
 
 
 STORE = r"""VARIABLES role, synced, sealed, copy, lost
@@ -117,7 +117,7 @@ class UnloggedInvariantTest(EvidenceTest):
             with self.subTest(declaration):
                 self.write(spec(STORE, "INVARIANTS Synced Led"), rules(STORE_RULES + declaration), self.LOG)
                 text = self.check(0, "a.log", *CHECK, "--strict")
-                self.assertIn("only unlogged actions exercise: Synced, Led\n", text)
+                self.assert_wording(text, "Synced, Led")
                 vacuity = self.check_json(0, "a.log", *CHECK, "--require-coverage")["vacuity"]
                 self.assertEqual((vacuity["trivial_invariants"], vacuity["unlogged"]), ([], ["Sync", "Synced", "Led"]))
 

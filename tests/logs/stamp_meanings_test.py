@@ -437,7 +437,7 @@ class DeadlinesAcrossLogs(DeadlineTest):
         self.write({f"logs/{name}": line for name, line in self.logs("Mar  1 10:00:00", "2026-03-01 10:00:09").items()})
         self.check(0, "logs", "--map", "M.tla", "--witness", "w.jsonl")
         self.assertIn(str(EPOCH), (self.folder / "w.jsonl").read_text())
-        self.assertNotIn("lack the dates or zones", self.run_verb(0, "recheck", "w.jsonl"))
+        self.assertNotIn("[checkpoint]", self.run_verb(0, "recheck", "w.jsonl"))
 
     def test_a_witness_in_which_each_log_counts_by_itself_holds(self) -> None:
         """The release 1847df02 counts so. Here the witness gets such times while the second log has no year either."""
@@ -445,7 +445,7 @@ class DeadlinesAcrossLogs(DeadlineTest):
         self.write({f"logs/{name}": line for name, line in self.logs("Mar  1 10:00:00", "Mar  1 10:00:09").items()})
         self.check(0, "logs", "--map", "M.tla", "--witness", "w.jsonl")
         self.write({"logs/b.log": "2026-03-01 10:00:09 op=finish job=a\n"})
-        self.assertIn("lack the dates or zones", self.run_verb(0, "recheck", "w.jsonl"))
+        self.assert_wording(self.run_verb(0, "recheck", "w.jsonl"), "w.jsonl:", "[checkpoint]")
 
 
 class Orders(LogTest):

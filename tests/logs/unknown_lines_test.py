@@ -169,7 +169,7 @@ class Refusal(PastingTest):
         self.use(BY_OP + '  \\/ LET m == Captures(event.text, "Client (\\\\w+) left") IN m # <<>> /\\ Release(m[1])\n',
                  "Lock, Kelpie")
         self.write({"log": GOOD + "Client bob was kicked\n"})
-        self.assertIn("up to its first value", self.check(3, "log", *CHECK))
+        self.assert_wording(self.check(3, "log", *CHECK), "pattern", "first value")
 
     def test_many_kinds(self):
         words = ["".join("bcdfghjklm"[int(digit)] for digit in str(i)) for i in range(100, 700)]

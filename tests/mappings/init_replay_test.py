@@ -202,14 +202,14 @@ Next == \E s \in {"n", "w"} : Supply(s)
     def test_the_state_overrules_names(self):
         log = rows("op={} level={}", "drain 2", "drain 4", "fill 3", "drain 5", "fill 4", "fill 3")
         self.draft(TANK, log)
-        self.assertIn("the kind drain is named like Drain", self.summary)
+        self.assert_wording(self.summary, "warning:", "drain", "Drain")
         self.reject(log, "level=5", "level=2")
 
     def test_an_algorithm_and_a_text_log(self):
         log = dock_log(3, [1, 2, -1, 3, 1, -2, -3, -1])
         for saved in (log, "\ufeff" + log.replace("\n", "\r\n")):
             self.draft(DOCK, saved, "Berths = 2 N = 2")
-            self.assertIn("steps of Approach, Unload happen without a line", self.summary)
+            self.assertRegex(self.summary, "warning: .* Approach, Unload .*Hidden")
             self.reject(log, "0 vacant", "1 vacant")
             self.expect(0, dock_log(5, [6, 5, 4, 3, 2, -4, 1, -6]))
             self.expect(1, dock_log(2, [1, 2, 3]))
@@ -260,8 +260,7 @@ Next == \E s \in {"n", "w"} : Supply(s)
         spec = TANK + "Low == level < 2\n"
         self.write({"S.trace.cfg": "INIT Init\nNEXT Next\nINVARIANT Low\n"})
         self.draft(spec, noise + rows("op={} level={}", "fill 2", "drain 1", "fill 3") + noise, exit_code=1)
-        self.assertIn("No step is accepted, and 10 lines have no rule. The check finds a violation at log:6",
-                      self.summary)
+        self.assert_wording(self.summary, "10 lines", "log:6")
         self.draft(spec.replace("< 2", "< 3"), noise + rows("op={} level={}", "fill 2", "drain 1", "fill 3") + noise,
                    exit_code=1)
         self.assertIn("The log conforms for 7 of 13 lines.", self.summary)
@@ -270,7 +269,7 @@ Next == \E s \in {"n", "w"} : Supply(s)
         self.write({"S.tla": f"---- MODULE S ----\nEXTENDS Integers\n{RENTAL}====\n", "log": RENTAL_LOG,
                     "S.cfg": RENTAL_MODEL.format(1, 2)})
         summary = self.run_verb(2, "init", "--spec", "S.tla", "log")
-        self.assertIn("the draft assumes the model's value of Rate, Limit;", summary)
+        self.assertRegex(summary, "warning: .* Rate, Limit;.*--config")
         self.assertIn("Bills <- LoggedBills", (self.folder / "SMap.cfg").read_text())
 
     def test_names_choose_the_steps_if_no_draft_explains_the_log(self):

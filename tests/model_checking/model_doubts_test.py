@@ -84,7 +84,7 @@ class Doubts(ModelTest):
 
     def test_a_pass_names_what_it_checked(self):
         self.assert_clean(kiln(SAFE + "PROPERTY Hot\n"))
-        self.assertIn("checked: invariant Safe; property Hot; absence of deadlock\n", self.explore(0))
+        self.assert_wording(self.explore(0), "checked:", "Safe", "Hot", "deadlock")
         self.assertIn("checked: invariant Safe\n", self.explore(0, "--skip-liveness", "--deadlock", "off"))
 
     def test_the_search_for_vacuous_parts_has_a_limit(self):
@@ -214,7 +214,7 @@ class Doubts(ModelTest):
             self.write(kiln("INIT Init NEXT Steps INVARIANT Safe CONSTANTS Faulty = FALSE Sound = TRUE",
                             rf"CONSTANTS Faulty, Sound Crack == {guard} /\ Cool Steps == Next \/ Crack"))
             out = self.explore(exit_code, "--strict")
-        self.assertIn("Kiln.tla:13: no state enables the action Crack", out)
+        self.assertRegex(out, r"Kiln.tla:13: .* Crack \[untaken-action]")
 
     def test_strict_names_the_formulas_that_the_model_file_omits(self):
         self.write(kiln(SAFE + "CONSTRAINT C\n", "C == heat < 8 Mild == heat < 4"))
@@ -549,7 +549,8 @@ All == [](l <= Len(Log) => [](TLCGet("queue") = 1 \/ l > Len(Log)))
                             ("model-view", kiln(SAFE + "PROPERTY P VIEW V", "V == heat P == <>(heat = 9)"))):
             with self.subTest(code=code):
                 self.write(files)
-                self.assertRegex(self.explore(2), rf"(?s)a violation was found, but.*state 3.*P is violated.*\[{code}]")
+                self.assertRegex(self.explore(2),
+                                 rf"(?s)inconclusive: [^\n]*violation.*state 3.*P is violated.*\[{code}]")
                 self.explore(1, "--accept-doubt", code)
                 self.assertRegex(self.tlc(13 if code == "model-view" else 12), r"`top`.* not used|the VIEW omits")
 

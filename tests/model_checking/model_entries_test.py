@@ -55,8 +55,7 @@ class TwoModelFilesTest(EvidenceTest):
                            {first: model(), second: model("INVARIANT Bounded", clients='"c", "b", "a"')})
                 self.assertNotIn("warning", self.check_mapped(0))
                 self.write(log(BAD))
-                self.assertIn(f"{second} lists Bounded; to check without it, give --config {first}",
-                              self.check_mapped(1))
+                self.assertRegex(self.check_mapped(1), f"{second} lists Bounded; .*--config {first}")
                 self.check_mapped(0, "--config", first)
                 self.write({second: model("PROPERTY Grows")})
                 self.assertIn("Grows", self.check_mapped(1))
@@ -71,8 +70,7 @@ class TwoModelFilesTest(EvidenceTest):
     def test_an_invariant_cannot_read_a_variable_of_the_mapping(self):
         self.write(pool(), mapping("VARIABLE seen\nLogInit == seen = {}\nSeen == out = seen\n" + RULES, "<<>>", "Pool"),
                    log(GOOD), {"Pool.cfg": model(), "M.cfg": "INVARIANT Seen"})
-        self.assertRegex(self.check_mapped(3),
-                         r"M\.tla:7:\d+: .*'seen'.*cannot read a variable of the mapping; test it in a rule")
+        self.assertRegex(self.check_mapped(3), r"M\.tla:7:\d+: error\[evaluation-unsupported]: .*'seen'.*Mapping")
 
     def test_an_inherited_formula_that_cannot_count_is_refused(self):
         self.write(pool(), mapping(RULES, None, "Pool"), log(GOOD), {"Pool.trace.cfg": model()})
@@ -121,8 +119,8 @@ class TwoModelFilesTest(EvidenceTest):
 
     def test_the_model_for_traces_inherits_the_formulas_of_the_main_one(self):
         self.write(pool(), trace(BAD), {"Pool.cfg": model("INVARIANT Bounded", size=9), "Pool.trace.cfg": model()})
-        self.assertIn("Pool.cfg lists Bounded; to check without it, give --config Pool.trace.cfg",
-                      self.check(1, "t.jsonl", "--spec", "Pool.tla"))
+        self.assertRegex(self.check(1, "t.jsonl", "--spec", "Pool.tla"),
+                         "Pool.cfg lists Bounded; .*--config Pool.trace.cfg")
         self.check(0, "t.jsonl", "--spec", "Pool.tla", "--config", "Pool.trace.cfg")
         self.write(mapping(RULES, None, "Pool"), log(BAD))
         self.check_mapped(1)
@@ -196,7 +194,7 @@ class EntriesTest(EvidenceTest):
     def test_the_option_constant_suggests_only_constants(self):
         self.write(pool(), trace(GOOD), {"Pool.cfg": model()})
         self.assertIn("did you mean `Size`", self.check_pool(3, "--constant", "Sizes=1"))
-        self.assertIn("`Spare` is a definition; override it", self.check_pool(3, "--constant", "Spare=1"))
+        self.assert_wording(self.check_pool(3, "--constant", "Spare=1"), "hint: `Spare`")
         for name in "Spare", "Spares", "Init":
             self.assertNotIn("did you mean", self.check_pool(3, "--constant", name + "=1"))
 

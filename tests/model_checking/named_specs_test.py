@@ -55,7 +55,7 @@ class NamedSpecsTest(EvidenceTest):
 
     def test_the_report_names_a_switch(self):
         self.write(DOOR, trace(["Door"], [{"action": "Buzz"}], Remote=True))
-        self.assertIn("switches that the trace's header sets: Remote\n", self.check(0, "t.jsonl"))
+        self.assertRegex(self.check(0, "t.jsonl"), "switches .*header.*: Remote\n")
 
     def test_a_header_cannot_replace_an_invariant(self):
         self.write(DOOR, {"Door.cfg": "INIT Init NEXT Next INVARIANT Remote"},

@@ -57,7 +57,7 @@ class ObligationsTest(EvidenceTest):
         self.check(1, *arguments, "--assume-end", **options)
 
     def assert_nothing_open(self, *arguments):
-        self.assertIn("nothing is open so far", self.check(0, *arguments))
+        self.assertIn("pending, nothing is open", self.check(0, *arguments))
 
     def test_the_doubt_agrees_with_the_meaning_of_the_formula(self):
         def law(seed):

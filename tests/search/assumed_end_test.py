@@ -118,7 +118,7 @@ class AssumedEndTest(EvidenceTest):
     def test_another_order_may_do_the_work(self):
         self.use_trace(step("WashAll", node="a"), step("HandIn", 1, node="b"))
         self.check(0, *SPEC, "--assume-end", "--order", "causal")
-        self.assertIn("nothing is open so far", self.check(0, *SPEC, "--order", "causal"))
+        self.assert_wording(self.check(0, *SPEC, "--order", "causal"), "AllWashed: pending")
         self.check(1, *SPEC, "--assume-end", "--assume-order")
         self.use_trace(step("WashAll", node="a"), step("HandIn", 1, node="b"), step("HandIn", 2, node="a"))
         self.check(1, *SPEC, "--assume-end")
@@ -135,7 +135,7 @@ class AssumedEndTest(EvidenceTest):
 
     def test_hidden_steps_after_the_last_line_may_do_the_work(self):
         self.use_log("in 1", "Hidden == [Wash |-> 1]")
-        self.assertIn("holds only with hidden steps", self.check(0, *MAPPED, "--assume-end"))
+        self.assertRegex(self.check(0, *MAPPED, "--assume-end"), r"AllWashed .*\[hidden-at-end]")
         self.use_log("in 1, in 2", 'Hidden == [Wash |-> 1]\nHiddenStep == bag[2] # "home"')
         self.check(1, *MAPPED, "--assume-end")
         self.check(0, *MAPPED, "--assume-end", "--hidden", "Wash:2")

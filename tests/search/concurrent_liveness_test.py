@@ -78,8 +78,7 @@ class ConcurrentLiveness(EvidenceTest):
     def test_one_path_is_not_called_a_limit_to_raise(self):
         race = [step("a", "Set", 1), {"node": "a", "action": "Set"}]
         self.decide(0, "EndsWithTwo", race)
-        self.assertIn("other orders or states were not ruled out; to decide, run a check without --depth-first",
-                      self.decide(2, "EndsWithTwo", race, "--depth-first"))
+        self.assert_wording(self.decide(2, "EndsWithTwo", race, "--depth-first"), "inconclusive", "--depth-first")
 
     def test_another_order_satisfies_the_property(self):
         race = [step("a", "Set", 1), step("b", "Set", 2)]
@@ -132,14 +131,14 @@ class ConcurrentLiveness(EvidenceTest):
         check(0, [], 0, properties="Fair")
         check(1, stuck, 0, properties="Drained AllDone")
         output = check(2, stuck, 0, "--max-cuts", "2000", properties="Drained")
-        self.assertIn("Drained reads a whole variable", output)
-        self.assertIn("Drained: violated in the behavior that was found", output)
+        self.assert_wording(output, "cause:", "Drained")
+        self.assert_wording(output, "Drained: violated")
 
     def test_a_limit_is_no_verdict_and_its_advice_helps(self):
         events = [step(f"n{max(i, 2)}", action, i) for i in range(1, 6) for action in ("Ask", "Serve")]
         self.decide(1, "Busy", events, "--max-cuts", "30", ids=5)  # no event writes what it reads
         output = self.decide(2, "Overlap", events, "--max-cuts", "30", ids=5)
-        self.assertIn("other orders were not ruled out", output)
+        self.assert_wording(output, "cause:", "Overlap")
         self.assertIn("--max-cuts", output)
         self.assertNotIn("--assume-order", output)
         self.decide(1, "Overlap", events, ids=5)

@@ -158,7 +158,7 @@ class DirectedSearchTest(EvidenceTest):
                    {"Short.cfg": MODEL + "INVARIANT Short\n", "a.log": "op=top entries=14\n"})
         options = ("a.log", "--map", "M.tla", "--max-cuts", "40000", "--config")
         text = self.check(1, *options, "Short.cfg")
-        self.assertIn("a hidden Write would come nearer, but that step violates Short", text)
+        self.assert_wording(text, "hidden Write", "Short")
         # The proof does not use action properties.
         self.write({"Slow.cfg": MODEL + "PROPERTY StaysShort\n"})
         self.assertIn("that step violates StaysShort", self.check(2, *options, "Slow.cfg"))
@@ -264,7 +264,7 @@ Next == \E s \in 0..99 : Open(s) \/ Doze(s) \/ Shut(s)
 
     def test_a_pipe_gets_no_verdict(self):
         self.write(MIRROR, module("Mirror", MIRROR_RULES + ANY))
-        self.assertIn("a file in place of -", self.check(2, "-", "--map", "M.tla", input=CATCH_UP))
+        self.assert_wording(self.check(2, "-", "--map", "M.tla", input=CATCH_UP), "inconclusive", "<stdin>:1")
 
     def test_a_report_claims_no_other_orders(self):
         self.write(MIRROR, module("Mirror", MIRROR_RULES + ANY),
@@ -283,7 +283,7 @@ Wait(t) == t > now /\ now' = t
 Next == \E t \in Nat : Wait(t)
 ====
 """}, module("Time", 'Mapping == event.op = "at" /\\ now = event.t\nHidden == [Wait |-> 1]'))
-        self.assertIn("not all hidden steps could be tried at event 2", self.check(2, "a.log", "--map", "M.tla"))
+        self.assert_wording(self.check(2, "a.log", "--map", "M.tla"), "inconclusive", "a.log:2")
 
     @on_cpu_clock(5)
     def test_the_time_limit_names_the_furthest_event(self, seconds):
@@ -298,7 +298,7 @@ Next == \E t \in Nat : Wait(t)
     def test_at_says_that_it_lacks_states(self):
         self.write(MIRROR, module("Mirror", MIRROR_RULES + ANY), {"a.log": CATCH_UP})
         text = self.check(0, "a.log", "--map", "M.tla", "--at", "2")
-        self.assertIn("1 state found, and others may be possible\n", text)
+        self.assert_wording(text, "event 2", "1 state")
         self.assertFalse(self.check_json(0, "a.log", "--map", "M.tla", "--at", "2")["complete"])
         self.write(module("Mirror", MIRROR_RULES + ANY + "HiddenStep == have' = have\n"))
         text = self.check(2, "a.log", "--map", "M.tla", "--at", "3", "--max-cuts", "4000")

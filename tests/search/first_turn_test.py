@@ -81,7 +81,7 @@ class FirstTurn(EvidenceTest):
     def passes_by_directed_search(self, files, *options):
         self.write(files)
         result = self.check_json(0, *CHECK, *options)
-        self.assertIn("the search for the order and the hidden steps visited", result["text"])
+        self.assertRegex(result["text"], "order .* hidden steps visited")
         # The depth-first search would list every step of every tray at each line.
         self.assertLess(result["cuts"], 30_000)
         return result

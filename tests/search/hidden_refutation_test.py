@@ -127,7 +127,7 @@ Mapping ==
     def test_the_report_says_which_event_was_refuted(self) -> None:
         self.reign(1, [*START, "at b 9", "at a 3", "at b 3"])
         text = self.check(1, "a.log", "--map", "M.tla", "--max-cuts", "20000")
-        self.assertRegex(text, r"may get past this event, but none .* event 7 \(a.log:7\)")
+        self.assert_wording(text, "note:", "hidden steps", "a.log:7")
         self.assertRegex(text.splitlines()[0], "violated at event 5 .* only the first suspect")
 
     def test_another_order_is_not_refuted(self) -> None:

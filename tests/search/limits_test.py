@@ -146,7 +146,7 @@ Next == \E n \in Nat : Use(n)
         self.write(module("S", spec), {"S.cfg": "INIT Init NEXT Next CONSTANTS A = 1 Most = 3000",
                                        "t.jsonl": json_lines(events)})
         report = self.check(1, "t.jsonl", "--spec", "S.tla")
-        self.assertRegex(report, r"the search among them visited \d{4,} states")
+        self.assertRegex(report, r"visited \d{4,} states")
         self.assertIn("Most were 3001 instead of 3000 (--constant Most=3001); tried on this event only\n", report)
 
     def constant_repairs(self, spec, constants, events, *options):
@@ -222,7 +222,7 @@ class Memory(EvidenceTest):
     def test_a_violation_outlasts_its_repairs(self):
         report = self.check_within(1, "x # <<>> /\\ x' = x", [step("Put")], "--max-explain", str(10 ** 15),
                                    more=rf"\/ x' = {self.HUGE}")
-        self.assertIn("not all repairs were tried: the memory limit of 300 MiB was reached", report)
+        self.assertRegex(report, "repairs .*memory limit .*300 MiB")
 
     def test_work_that_cannot_be_stopped_ends_the_process(self):
         doubled = "RECURSIVE D(_, _) D(s, n) == IF n = 0 \\/ Len(s) = 0 THEN s ELSE D(s \\o s, n - 1)"
@@ -287,7 +287,7 @@ class Seconds(EvidenceTest):
     def test_a_stopped_explanation_leaves_the_violation(self, seconds):
         self.write_spec(rf"x > 0 /\ {self.ENDLESS} /\ x' = 1")
         report = self.check(1, "t.jsonl", "--spec", "S.tla", "--seconds", seconds, "--max-explain", str(10 ** 15))
-        self.assertIn("the explanation is incomplete: the time of --seconds is over", report)
+        self.assertRegex(report, "explanation is incomplete: .*--seconds")
 
 
 class NestedRepeats(EvidenceTest):
@@ -303,14 +303,14 @@ class NestedRepeats(EvidenceTest):
         self.check_repeats(0, ["event.a, event.a"] * 2)
 
     def test_more_are_refused(self):
-        self.assertIn("once its definitions are expanded", self.check_repeats(3, ["event.a, event.a"] * 3))
+        self.assert_wording(self.check_repeats(3, ["event.a, event.a"] * 3), "expanded")
         self.assertIn("nested Repeats", self.check_repeats(3, ["0, 13"] * 3 + ["0, 20"]))
 
     def test_arguments_that_double_are_refused(self):
         chain = "".join(f"F{i + 1}(x) == F{i}(x + x)\n" for i in range(40))
         self.write(COUNT, module("Map", f"VARIABLE event\nF0(x) == n' = x\n{chain}Mapping == F40(event.a)", "Count"),
                    {"t.jsonl": '{"a": 1}\n'})
-        self.assertIn("with each argument written out", self.check(3, "t.jsonl", "--map", "Map.tla"))
+        self.assert_wording(self.check(3, "t.jsonl", "--map", "Map.tla"), "each argument")
 
 
 class Tables(EvidenceTest):

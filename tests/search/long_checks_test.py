@@ -100,8 +100,9 @@ class SlowFormulas(EvidenceTest):
         # The whole trace would take hours, so the limit ends the check on any machine.
         self.write({"t.jsonl": puts(20000)}, specification("S", f"{self.PAIRS} /\\ x' = x \\cup {{i}}"))
         report = self.check(2, "t.jsonl", "--spec", "S.tla", "--seconds", seconds)
-        self.assertRegex(report, r"slow: \d+ % of the time went to \(\\A a, b \\in x : a \+ b < 2 \* i\) +S.tla:5\n"
-                                 r" +it was evaluated \d+ times, over up to \d{3,} elements")
+        self.assertRegex(report,
+                         r"slow: \d+ % .* \(\\A a, b \\in x : a \+ b < 2 \* i\) +S.tla:5\n"
+                         r".*evaluated \d+ times.* \d{3,} elements")
         slow = self.check_json(2, "t.jsonl", "--spec", "S.tla", "--seconds", seconds)["slow_formula"]
         self.assertEqual((slow["line"], slow["text"]), (5, self.PAIRS))
         self.assertGreater(slow["share"], 0.5)
@@ -112,7 +113,7 @@ class SlowFormulas(EvidenceTest):
         self.write({"t.jsonl": puts(20000), "known": "Put: i # 2 is false\n"},
                    specification("S", f"i # 2 /\\ {self.PAIRS} /\\ x' = x \\cup {{i}}"))
         result = self.check_json(1, "t.jsonl", "--spec", "S.tla", "--accept", "known", "--seconds", seconds)
-        self.assertRegex(result["summary"], "^the check against S stopped at .*: the time of --seconds is over; all ")
+        self.assertRegex(result["summary"], "^.* S stopped at .*--seconds.*; all ")
         self.assertEqual(result["text"].splitlines()[0], "t.jsonl: " + result["summary"])
         self.assertEqual(result["slow_formula"]["text"], self.PAIRS)
 
@@ -120,8 +121,7 @@ class SlowFormulas(EvidenceTest):
     def test_the_report_names_the_guard_that_is_slow_for_the_solver(self, seconds) -> None:
         self.write({"t.jsonl": puts(20000)}, specification("S", f"{self.PAIRS} /\\ x' = x \\cup {{i}}"))
         report = self.check(2, "t.jsonl", "--spec", "S.tla", "--seconds", seconds, "--guards", "both")
-        self.assertRegex(report, r"slow: \d+ % of the time went to \(\\A a, b \\in x : a \+ b < 2 \* i\) +S.tla:5\n"
-                                 r" +the solver Z3 was asked about it \d+ times")
+        self.assertRegex(report, r"slow: \d+ % .* \(\\A a, b \\in x : a \+ b < 2 \* i\) +S.tla:5\n.*Z3 .* \d+ times")
         result = self.check_json(2, "t.jsonl", "--spec", "S.tla", "--seconds", seconds, "--guards", "both")
         slow = result["slow_formula"]
         self.assertEqual((slow["in_solver"], slow["elements"]), (True, None))
@@ -130,7 +130,7 @@ class SlowFormulas(EvidenceTest):
     def test_the_report_names_an_action_without_a_loop(self, seconds) -> None:
         self.write({"t.jsonl": puts(100000)}, specification("S", "ToString(x) # key /\\ x' = x \\cup {key}"))
         report = self.check(2, "t.jsonl", "--spec", "S.tla", "--seconds", seconds)
-        self.assertRegex(report, r"slow: \d+ % of the time went to Put +S.tla:5\n +it was evaluated \d+ times; ")
+        self.assertRegex(report, r"slow: \d+ % .* Put +S.tla:5\n.*evaluated \d+ times; ")
 
     @on_cpu_clock(6)
     def test_the_report_names_a_liveness_property(self, seconds) -> None:

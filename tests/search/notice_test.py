@@ -3,6 +3,7 @@
 import json
 import math
 import os
+import re
 import select
 import shutil
 import signal
@@ -52,9 +53,8 @@ class Notice(EvidenceTest):
                     old.unlink()
                 self.write(files)
                 notice, at_signal = self.interrupt_after_notice("check", *CHECK, *options)
-                self.assertEqual(notice, f"no verdict yet: stuck at {line}; this is not proved; "
-                                         "--seconds ends the search\n")
-                self.assertIn(f"interrupted without a verdict: a.log: stuck at {line}", at_signal)
+                self.assertRegex(notice, rf"stuck at {re.escape(line)}; .*not proved; --seconds")
+                self.assertRegex(at_signal, f"interrupted .*: a.log: stuck at {re.escape(line)}")
 
     def test_a_limit_gives_the_line_that_an_earlier_search_came_to(self):
         self.write(bakery(sold_twice(81)))
@@ -94,8 +94,7 @@ class Notice(EvidenceTest):
     def test_an_unproved_violation_of_liveness_is_named(self):
         self.write(bakery(baking_day(30)[:-1], "Nat", "Nat", model="PROPERTY AllLeave\n"))
         notice, _ = self.interrupt_after_notice("check", *CHECK, "--assume-end")
-        self.assertRegex(notice, r"stuck at the end of the log, where the property AllLeave does not hold for t = \d+ "
-                                 r"since event \d+ ")
+        self.assertRegex(notice, r"stuck .* end .* AllLeave .* t = \d+ since event \d+ ")
 
     def test_a_check_that_advances_prints_nothing(self):
         self.write(bakery(baking_day(800)))
@@ -106,7 +105,7 @@ class Notice(EvidenceTest):
     def test_one_of_several_traces_is_named(self):
         self.write(bakery(sold_twice(81)), {"good.log": "op=load tray=1\n"})
         notice, _ = self.interrupt_after_notice("check", "good.log", *CHECK, "--jobs", "1")
-        self.assertIn(f"no verdict yet for a.log (run 2 of 2): stuck at a.log:81, where {SOLD_TWICE}", notice)
+        self.assertRegex(notice, rf"a.log \(run 2 of 2\): stuck at a.log:81, where {re.escape(SOLD_TWICE)}")
 
     def test_diff_names_its_run_and_takes_seconds(self):
         files = bakery(sold_twice(81))
@@ -128,7 +127,7 @@ class Notice(EvidenceTest):
                 self.assertEqual((result["result"], result["exit"], result["error"]["code"]),
                                  ("inconclusive", 2, "out-of-time"))
         notice, _ = self.interrupt_after_notice("diff", "good", "run", "--map", "M.tla")
-        self.assertIn("no verdict yet for run (run 2 of 2): stuck at counter.log:35", notice)
+        self.assertIn(" run (run 2 of 2): stuck at counter.log:35", notice)
         self.assertIn("[same-runs]", self.run_verb(2, "diff", "good", "good", "--map", "M.tla", "--seconds", "3600"))
         self.assertIn("a number above 0", self.run_verb(3, "diff", "good", "run", "--map", "M.tla", "--seconds", "0"))
 

@@ -5,8 +5,9 @@ import os
 import re
 import subprocess
 import tempfile
-import unittest
 from pathlib import Path
+
+from golden import GoldenTest
 
 BIN = Path(os.environ["KELPIE_BIN"]).resolve()
 
@@ -55,7 +56,7 @@ def run_verb(folder, verb, *arguments, **options):
     return done
 
 
-class EvidenceTest(unittest.TestCase):
+class EvidenceTest(GoldenTest):
     def setUp(self):
         temporary = tempfile.TemporaryDirectory()
         self.addCleanup(temporary.cleanup)

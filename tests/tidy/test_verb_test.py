@@ -76,7 +76,7 @@ class TiersTest(unittest.TestCase):
             Path(folder, "table").write_text("a_test\tci\t\t\t\n")
             done = run_script("select_tests.py", Path(folder, "table"), folder, "--tier", "spark", "a_test")
         self.assertEqual(done.returncode, 1)
-        self.assertIn("this build has no test of 'spark'", done.stderr)
+        self.assertIn("no test of 'spark'", done.stderr)
 
     def test_the_jobs_whose_tests_need_micromamba_install_it(self):
         rows = [line.split("\t") for line in (ROOT / "tests/skips.tsv").read_text().splitlines()]
@@ -338,13 +338,13 @@ class StagesTest(FolderTest):
                         output.format("Ran 2 tests in 0.1s\n\nOK (skipped=2)")):
             self.write("results.xml", f'<testsuite><testcase name="a">{skipped}</testcase></testsuite>')
             self.calls("nightly", "spark", code=1)
-            self.assertIn("FAILED: spark ran no test: needs root", self.output)
+            self.assertRegex(self.output, "FAILED: spark .*: needs root")
             self.assertRegex(self.output, "spark tests +FAILED")
             self.write("results.xml", f'<testsuite><testcase name="a">{skipped}</testcase><testcase/></testsuite>')
             self.calls("nightly", "spark")
         self.write("results.xml", "<testsuite/>")
         self.calls("nightly", "spark", code=1)
-        self.assertIn("FAILED: spark ran no test: no test was selected", self.output)
+        self.assertRegex(self.output, "FAILED: spark .*: .*selected")
 
     def test_a_test_whose_only_case_fails_has_run(self):
         self.write("results.xml", '<testsuite><testcase name="a"><failure/>'

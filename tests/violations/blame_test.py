@@ -331,8 +331,7 @@ class BlameTest(EvidenceTest):
         self.write_inbox()
         text = self.report(claims("Handle z", *(f"Handle order{i}" for i in range(600)), "Handle z"),
                            "--spec", "S.tla", "--repairs", "0")
-        self.assertIn('[id |-> "z"] is in seen: added by event 1 (run.jsonl:1), Handle(id = "z")\n id = "z"\n'
-                      ' seen = {[id |-> "z"], ', text)
+        self.assert_wording(text, '[id |-> "z"]', "seen")
 
     def test_without_the_steps_the_report_blames_no_event_for_the_element(self):
         self.write_inbox()
@@ -341,13 +340,13 @@ class BlameTest(EvidenceTest):
         for text in (self.check(1, "-", "--spec", "S.tla", input=lines),
                      self.check(1, "run.jsonl", "--spec", "S.tla", "--max-explain", "59")):
             self.assertIn('[id |-> "a"] is in seen\n', text)
-            self.assertIn("seen was last changed by event 2", text)
+            self.assertRegex(text, r"seen .*changed .*event 2\b")
 
     def test_without_the_steps_a_deep_value_has_the_last_change_around_it(self):
         self.write_spec("VARIABLE f", "Init == f = <<<<<<0, 0>>>>>>", "Set == f' = [f EXCEPT ![1][1][1] = 1]",
                         r"Stop == f[1][1][2] = 1 /\ f' = f", r"Next == Set \/ Stop")
-        self.assertIn("f[1][1] was last changed by event 1",
-                      self.check(1, "-", "--spec", "S.tla", input=claims("Set", "Stop")))
+        self.assertRegex(self.check(1, "-", "--spec", "S.tla", input=claims("Set", "Stop")),
+                         r"f\[1]\[1] .*changed .*event 1\b")
 
     def test_an_element_that_is_older_than_the_kept_steps_has_no_origin(self):
         self.write_inbox()
@@ -360,7 +359,7 @@ class BlameTest(EvidenceTest):
         others = [f"Handle order{i}" for i in range(20000)]
         no_second_check = ("--spec", "S.tla", "--repairs", "0", "--max-explain", "300000")
         text = self.report(claims(*others[:-500], "Handle z", *others[-500:], "Handle z"), *no_second_check)
-        self.assertIn('[id |-> "z"] is in seen: added by event 19501 (run.jsonl:19501), Handle(id = "z")', text)
+        self.assert_wording(text, '[id |-> "z"]', "run.jsonl:19501")
         self.assertIn('earlier steps with id = "z":', text)
         text = self.report(claims("Handle z", *others, "Handle z"), *no_second_check)
         self.assertIn('[id |-> "z"] is in seen\n', text)
@@ -395,14 +394,14 @@ class BlameTest(EvidenceTest):
         self.write_inbox()
         lines = operations("Handle z", "Handle y", "Handle z", *(f"Handle order{i}" for i in range(500)))
         text = self.report(lines, "--spec", "S.tla", "--max-explain", "10000", "--repairs", "0")
-        self.assertIn('[id |-> "z"] is in seen: added by event 2 (run.jsonl:2), Handle(id = "z")', text)
-        self.assertRegex(text, r"several orders were possible: the search among them visited \d+ states\n")
+        self.assert_wording(text, '[id |-> "z"]', "run.jsonl:2")
+        self.assertRegex(text, r"several orders .* \d+ states\n")
 
     def test_a_history_names_a_writer_before_its_last_window(self):
         self.write_inbox()
         lines = operations("Handle z", *(f"Handle order{i}" for i in range(3000)), "Handle z")
         text = self.report(lines, "--spec", "S.tla", "--repairs", "0")
-        self.assertIn('[id |-> "z"] is in seen: added by event 2 (run.jsonl:2), Handle(id = "z")', text)
+        self.assert_wording(text, '[id |-> "z"]', "run.jsonl:2")
 
     def test_a_long_history_knows_without_a_second_check_that_an_id_has_no_older_steps(self):
         self.write_spec("VARIABLE last", 'Init == last = ""', r"Handle(id) == id # last /\ last' = id",

@@ -181,7 +181,7 @@ class KeepGoingTest(EvidenceTest):
         self.assertTrue(text.startswith(f"log: {spec} violated at event {lines[-1]} "), text)
         self.assertIn(last, text.split("--keep-going has")[0])
         self.assertEqual(re.findall(r"log:(\d+) +log:\d+ +(.*)", text)[0], (str(lines[-1]), titles[-1]))
-        self.assertIn("the states after it are guessed", text)
+        self.assertRegex(text, r"guessed \[accepted-cause]")
         self.write({"known": "\n".join(titles)})
         self.check(0, *CHECK, "--accept", "known")
 
@@ -318,7 +318,7 @@ class KeepGoingTest(EvidenceTest):
                        mapping("Mapping == " + rule, extends="R"))
             with self.subTest(rule=rule):
                 self.assert_each_cause_must_be_accepted([2, 2], "m.id", "R")
-                self.assertIn("the element that this line is about may be missing", self.check(1, *GOING))
+                self.assert_wording(self.check(1, *GOING), "missing", "nearest")
                 self.write({"log": "t=1 i=2\nt=1 i=7\n"})
                 self.check(1, *CHECK, "--accept", "known")
 

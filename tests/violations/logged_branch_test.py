@@ -53,12 +53,12 @@ class LoggedBranchTest(EvidenceTest):
             with self.subTest(effect=effect, colors=colors):
                 text = self.check(1, "run.jsonl", "--map", "M.tla")
                 self.assertRegex(text, r"m += \[color \|-> \d, id \|-> 7\]")
-                self.assertIn("is in msgs: added by event 7 ", text)
+                self.assertRegex(text, "msgs: added .*event 7 ")
 
     def test_a_missing_message_is_not_blamed_on_one_element(self):
         for guard in "m.id = last", "m.id <= last", r"m.color > 0 /\ last >= m.id", r"m.id \in {last}":
             self.write_mail(guard + r" /\ last' = 1 /\ color' = m.color", "i", {"id": 1, "color": 3})
-            self.assertIn("every other element also fails", self.check(1, "run.jsonl", "--map", "M.tla"))
+            self.assert_wording(self.check(1, "run.jsonl", "--map", "M.tla"), "other element", "R.tla:6")
 
     def write_mail(self, body, color, last_line):
         self.write({"R.tla": rf"""---- MODULE R ----

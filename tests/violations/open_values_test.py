@@ -47,7 +47,7 @@ class InfiniteSets(EvidenceTest):
         self.assertRegex(out, r'the event says +"bob"\n +the spec has +""')
 
     def test_an_argument_outside_its_set(self):
-        self.assertIn('"c" is not in the set from which Next takes s', self.report(PLAIN, {"op": "cancel", "s": "c"}))
+        self.assert_wording(self.report(PLAIN, {"op": "cancel", "s": "c"}), "Cancel", '"c"', "Next")
 
     def test_the_solver_names_the_conjunct_for_an_open_argument(self):
         self.assertRegex(self.report(PLAIN, {"op": "ask", "s": "a"}), r'core owner\[s\] = "" ')

@@ -61,7 +61,7 @@ class GuardsTest(EvidenceTest):
                      r"Head(Tail(q[event.c])) = event.id"):
             with self.subTest(rule=rule):
                 self.write_rule(rule)
-                self.assertIn("Head of the empty sequence", self.check(3, "app.log", "--map", "M.tla"))
+                self.assertIn("error[evaluation-outside-domain]: Head", self.check(3, "app.log", "--map", "M.tla"))
 
 
 TANK = module("Tank", r"""(* --algorithm Tank {

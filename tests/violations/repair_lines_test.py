@@ -32,7 +32,7 @@ class RepairLinesTest(EvidenceTest):
 
     def test_another_action_yields_to_a_repair_that_explains_later_events(self):
         text = self.report([1, 7, 3, 4])
-        self.assertIn("accepted if the argument n were 2 instead of 7\n", text)
+        self.assert_wording(text, "accepted if", " n ", "2", "7")
         self.assertNotIn("it were Ping", text)
         self.assertIn("more; --json lists all", text)
         self.assertIn("it were Ping", self.report([1, 7, 3, 4], "--json"))
@@ -44,7 +44,7 @@ class RepairLinesTest(EvidenceTest):
         self.assertIn("it were Ping", self.check(1, "t.jsonl", "--spec", "S.tla", "--json"))
 
     def test_it_is_shown_if_no_repair_explains_more(self):
-        self.assertIn("accepted if it were Ping\n", self.report([1, 7]))
+        self.assert_wording(self.report([1, 7]), "accepted if", "Ping")
 
     def test_a_step_that_another_process_logs_much_later_is_not_only_called_unreported(self):
         def line(second, action):
@@ -54,11 +54,11 @@ class RepairLinesTest(EvidenceTest):
                     "run/a.log": line(1, "two") + "".join(line(2 + i, "ping") for i in range(12)),
                     "run/b.log": line(30, "one")})
         text = self.check(1, "run", "--map", "M.tla")
-        self.assertIn("accepted if Add(n = 1) had happened before it, unreported", text)
-        self.assertIn("hint: search the later lines for the unreported step", text)
+        self.assert_wording(text, "accepted if", "Add(n = 1)")
+        self.assert_wording(text, "hint:", "unreported")
         self.write({"run/a.log": line(31, "ping") + line(32, "two"), "run/b.log": line(30, "ping")})
         text = self.check(1, "run", "--map", "M.tla")
-        self.assertIn("accepted if Add(n = 1) had happened before it, unreported\n", text)
+        self.assert_wording(text, "accepted if", "Add(n = 1)")
         self.assertNotIn("hint: search", text)
 
 
@@ -76,8 +76,8 @@ class WorkLimitTest(EvidenceTest):
             items = ({"id": i, "price": i % 7, "size": 1, "ok": i < count} for i in range(1, count + 1))
             self.write({"t.jsonl": json_lines({"action": "Add", "args": {"x": item}} for item in items)})
             with self.subTest(count):
-                self.assertIn("not all repairs were tried",
-                              self.check(1, "t.jsonl", "--spec", "S.tla", "--max-explain", str(limit)))
+                self.assertRegex(self.check(1, "t.jsonl", "--spec", "S.tla", "--max-explain", str(limit)),
+                                 r"repairs .*--max-explain \[incomplete-report]")
 
 
 class BoundArgumentTest(EvidenceTest):
@@ -96,7 +96,7 @@ class BoundArgumentTest(EvidenceTest):
             text = self.check(1, "t.jsonl", "--spec", "S.tla")
             self.assertIn("1 is not in jobs[1]: removed by event 2", text)
             text = self.check(1, "t.jsonl", "--spec", "S.tla", "--json")
-            self.assertIn("it were Put, without the logged arguments", text)
+            self.assert_wording(text, "Put", "logged arguments")
             self.assertNotIn("it were Next", text)
 
 

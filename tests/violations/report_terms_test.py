@@ -139,15 +139,14 @@ class PlaceTest(EvidenceTest):
                     "run/b.log": stamped((3, "passed"))})
         text = self.check(2, "run", "--map", "M.tla")
         self.assertIn("since event 1 (a.log:1)", text)
-        self.assertIn("had ended here; b has no end, and stops at b.log:1 [open-obligation]", text)
+        self.assertRegex(text, r"; b .*no end.* b.log:1 \[open-obligation]")
         self.write(mapping(DOOR_RULES, CLOCK, "Door, Kelpie"), {"gate.log": stamped((1, "opened"))})
-        self.assertIn('LogFields must give the last line the kind "end"', self.check(2, "gate.log", "--map", "M.tla"))
+        self.assertRegex(self.check(2, "gate.log", "--map", "M.tla"), r'LogFields .* "end" \[open-obligation]')
 
     def test_a_line_after_the_end(self) -> None:
         self.door("", WITH_END)
         self.write({"run/api.log": stamped((1, "opened"), (2, "bye"), (3, "shut")), "run/b.log": stamped((4, "bye"))})
-        self.assertIn("api.log:3 comes after the end of api at api.log:2",
-                      self.check(2, "run", "--map", "M.tla", "--require-end"))
+        self.assert_wording(self.check(2, "run", "--map", "M.tla", "--require-end"), "cause: api.log:3", "api.log:2")
 
     def test_the_counts_add_up_to_the_events_that_were_read(self) -> None:
         self.door("")
@@ -160,8 +159,7 @@ class PlaceTest(EvidenceTest):
         self.write({"run/app.log": stamped((1, "opened"), (2, "shut"), (3, "opened")),
                     "run/error.log": stamped((2, "shut"))})
         text = self.check(2, "run", "--map", "M.tla")
-        self.assertIn("Door: another order of the events may avoid the rejection at event 3 (error.log:1); to get a "
-                      "verdict: resolve copied-lines", text)
+        self.assert_wording(text, "inconclusive", "error.log:1", "copied-lines")
         self.assertIn("to resolve copied-lines: move the copy", text)
 
     def test_strict_tells_unused_rules_from_doubts(self) -> None:
@@ -170,8 +168,7 @@ class PlaceTest(EvidenceTest):
   \/ event.op = "release" /\ Release(event.who)
   \/ event.op = "drop" /\ Release(event.who)"""),
                    {"a.log": json_lines({"op": op, "who": "ann"} for op in ("acquire", "release"))})
-        self.assertIn("--strict found rules that no line used: mapping rule M.tla:8\n",
-                      self.check(2, "a.log", "--map", "M.tla", "--strict"))
+        self.assertRegex(self.check(2, "a.log", "--map", "M.tla", "--strict"), "--strict .*: mapping rule M.tla:8\n")
 
     def test_arguments_are_in_the_order_of_the_parameters(self) -> None:
         self.write(JOBS, mapping("Mapping == Lease(event.job, event.n)", extends="Jobs"), {
@@ -233,9 +230,7 @@ class OtherVerbsTest(EvidenceTest):
             log(4000, "job completed", jobId=job, attempt=attempt)
         self.write(QUEUE, {f"run/p{pid}.log": json_lines(lines) for pid, lines in logs.items()})
         text = self.run_verb(2, "init", "run", "--spec", "Queue.tla", "--out", "M.tla")
-        self.assertIn("the error below comes from Jobs, which has strings of event.jobId and numbers of event.pid\n"
-                      "warning: the key in attempt'[event.pid] = event.attempt is a guess: correct or remove event.pid "
-                      "there and in LoggedJobs\n", text)
+        self.assert_wording(text, "warning:", "Jobs", "event.pid")
 
     def test_the_page_of_diff_without_a_mapping(self) -> None:
         for i in range(10):

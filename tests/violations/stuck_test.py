@@ -128,7 +128,7 @@ class StuckTest(EvidenceTest):
                 self.assert_blames_take()
                 self.assertNotIn("state 1", self.explore(1))
         self.write(trace_spec(model=""), log(*GOOD))
-        self.assertIn("the whole log was read (5 lines)", self.explore(1))
+        self.assertRegex(self.explore(1), r"whole log .*\(5 lines\)")
 
     def test_a_silent_action_is_never_blamed(self):
         silent = r" \/ (Flicker /\ UNCHANGED l) \/ (stock.pen >= 0 /\ stock.ink >= 0 /\ lamp \in BOOLEAN /\ l > 0" \
@@ -157,7 +157,7 @@ class StuckTest(EvidenceTest):
     def test_a_line_that_no_action_takes(self):
         self.write(SHELF, trace_spec(), log(*GOOD[:2], ("sell", "pen", 1)))
         report = self.explore(1)
-        self.assertIn("no action takes the line", report)
+        self.assert_wording(report, "no action")
         self.assertNotIn("FALSE", report)
         self.write(log(*GOOD[:2], ("take", "pen", 0)))
         self.assertRegex(self.explore(1), r"> n > 0 +FALSE")
@@ -168,7 +168,7 @@ Fits(m) == m.item = E.item /\ m.n = E.n
 Step == (Is("put") /\ Put(E.item, E.n)) \/ (Is("take") /\ \E m \in Offers : Fits(m) /\ Take(m.item, m.n))"""
         self.write(SHELF, trace_spec(step), log(*BAD))
         report = self.explore(1)
-        self.assertRegex(report, r"no element of Offers fits.*\n  > m.n = E.n +FALSE")
+        self.assertRegex(report, r"no element .*Offers.*\n  > m.n = E.n +FALSE")
         self.assertRegex(report, r"m.n += 4\n +m += .*\n +E.n += 3\n\n")
 
     def test_two_next_values_are_both_shown(self):
@@ -251,7 +251,7 @@ Wide == l = 1 /\ lamp = FALSE /\ stock = [pen |-> [k \in 1..80 |-> 4], ink |-> [
                 self.write(SHELF, trace_spec(logged + step), log(*BAD))
                 self.assertEqual(self.assert_blames_take()["explanations"][0]["nearest_action"], "Take")
                 self.write(log(*GOOD[:2], ("sell", "pen", 1)))
-                self.assertIn("no action takes the line", self.explore(1))
+                self.assert_wording(self.explore(1), "no action")
         self.write(trace_spec(logged + r"""Step == (Put("pen", 1) /\ l' = l) \cdot Logged"""), log(("take", "pen", 2)))
         self.assertRegex(self.explore(1), r"stock\[i\] += 1 +set by line 1, a step \[step 1 of 2\]")
 

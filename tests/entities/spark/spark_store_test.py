@@ -165,7 +165,7 @@ class SparkStore(StagesTest):
         self.assertEqual([log.name for log in self.job.logs], [f"day/h={n}/part.log" for n in (1, 2, 3)])
         self.assertEqual(exit_code, 2, output)
         self.assertRegex(output, r"day/h=3/notes.txt: .*\[unread-file\]")
-        self.assertIn("day/h=1/part.log to day/h=3/part.log follow each other in time", output)
+        self.assertRegex(output, r"day/h=1/part.log to day/h=3/part.log .*\[ordered-by-time]")
 
     def test_reports_by_url_replace_no_input(self) -> None:
         self.write({"app.log": compact_json(LINES)})

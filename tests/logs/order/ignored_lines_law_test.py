@@ -149,7 +149,7 @@ class IgnoredLines(EvidenceTest):
         for i, (name, content) in enumerate((("error.log", text.encode()), ("error.log", text.encode("utf-16")),
                                              ("error.log.gz", gzip.compress(text.encode())))):
             self.write(files_of(str(i), {"api.log": steps}), {f"{i}/{name}": content})
-            self.assertIn("without this file the log conforms [copied-lines]", self.check(2, str(i), "--map", "M.tla"))
+            self.assertRegex(self.check(2, str(i), "--map", "M.tla"), r"error.log\S*: .* conforms \[copied-lines]")
 
     def test_equal_steps_without_stamps_are_no_copies_although_their_noise_has_stamps(self) -> None:
         steps = "op=acquire who=ann\n"

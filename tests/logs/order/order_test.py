@@ -68,7 +68,7 @@ class JoinedLogs(EvidenceTest):
         self.write(LOCK)
         text = self.check(3, "-", "--spec", "Lock.tla", input=joined_logs(overlap_round=5))
         self.assertIn(f":{2 * ROUNDS + 2}: error[time-order]", text)
-        self.assertIn("write the trace to a file first", text)
+        self.assert_wording(text, "hint:", "--follow")
 
     def test_a_followed_file_is_read_again(self):
         ends = json_lines({"node": node, "kind": "end"} for node in ("ann", "bob"))

@@ -124,12 +124,12 @@ class Drafts(GarageTest):
 
     def test_a_bound_that_the_log_often_exceeds_is_raised_with_a_warning(self):
         run, summary = self.init(0, [1, 2, 3] * 3)
-        self.assertIn("Size was changed to fit the logged state", summary)
+        self.assert_wording(summary, "warning: Size")
         self.check(0, run, "--map", "GarageMap.tla")
         self.check(1, self.write_run({"controller.log": ["1 assign car=x1 bay=4"]}), "--map", "GarageMap.tla")
 
     def test_a_bound_that_the_log_exceeds_once_stays(self):
-        self.assertIn("finds a violation at controller.log:11", self.init(0, [1, 2, 1, 2, 1, 3])[1])
+        self.assertIn("violation at controller.log:11", self.init(0, [1, 2, 1, 2, 1, 3])[1])
 
 
 if __name__ == "__main__":

@@ -147,7 +147,7 @@ class Finished(EvidenceTest):
                 with self.subTest(fields=fields, count=count, trace=trace, more=more):
                     text = self.check(1, trace, "--map", "M.tla", "--repairs", "0", *more.split())
                     self.assertIn(f"a.log:{2 * count + 3})", text.splitlines()[0])
-                    self.assertRegex(text, r"tried first, it violates at run/a.log:1\b")
+                    self.assertRegex(text, r"first, .* run/a.log:1 \[time-goes-back]")
 
     def test_a_report_keeps_a_rejected_line_that_the_order_of_stamps_does_not_reach(self) -> None:
         self.write(LOCK, mapping(RULES))
@@ -171,7 +171,7 @@ class Finished(EvidenceTest):
         self.write(LOCK, mapping(LOCK_RULES + costly, extends="Lock, Integers"))
         self.write({"a.log": log(f"11-ann 10+ann {pings}")})
         report = self.check(2, "a.log", "--map", "M.tla", "--seconds", seconds, preexec_fn=limit_cpu(120))
-        self.assertRegex(report, r"could not be decided: the limit seconds \(.*; raise it with --seconds")
+        self.assertRegex(report, r"limit seconds \(.*--seconds")
 
     def test_a_limit_that_ends_the_second_reading_names_its_option(self) -> None:
         """Only the sorted log gets to an acquire, which leaves three states."""
@@ -179,8 +179,8 @@ class Finished(EvidenceTest):
         rules = f'{anyone} \\/ (event.op = "release" /\\ Release(event.who))'
         self.write(LOCK, mapping(rules), {"a.log": log("11-ann 10+ann")})
         report = self.check(2, "a.log", "--map", "M.tla", "--max-frontier", "2")
-        self.assertRegex(report, r"could not be decided: the limit max-frontier \(2\).*; raise it with --max-frontier")
-        self.assertIn("time stamps the log conforms", self.check(2, "a.log", "--map", "M.tla"))
+        self.assertRegex(report, r"limit max-frontier \(2\).*--max-frontier")
+        self.assertRegex(self.check(2, "a.log", "--map", "M.tla"), "time stamps .* conforms")
 
     def test_a_damaged_line_that_hides_another_log_is_bad_input(self) -> None:
         def step(op: str, second: int) -> dict[str, object]:

@@ -51,7 +51,7 @@ class NamedSpecsTest(unittest.TestCase):
             done = subprocess.run([shutil.copy(BIN / "kelpie-checker", folder), "check", "run", "--spec", spec,
                                    "--guards", "both"], cwd=folder, text=True, capture_output=True)
         self.assertEqual(done.returncode, 2, done.stdout + done.stderr)
-        self.assertIn("the solver's module cannot be loaded", done.stdout)
+        self.assertRegex(done.stdout, "solver's module .*loaded")
 
     def test_the_manual_has_the_number_of_bugs_that_the_demo_plants(self):
         listed = subprocess.run([BIN / "kelpie-simulate", "--list-bugs", "--json"], check=True, capture_output=True)
