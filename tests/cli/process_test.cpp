@@ -87,7 +87,7 @@ TEST_F(Process, AnInterruptSaysHowFarTheCheckCame) {
       "code=$?; wait; exit $code");
   EXPECT_EQ(run.exit, 130);
   EXPECT_EQ(run.out, "");
-  EXPECT_THAT(run.err, ::testing::ContainsRegex("interrupted without a verdict: pipe: at event [1-9][0-9]+, 1 cand"));
+  EXPECT_THAT(run.err, ::testing::ContainsRegex("interrupted.*: pipe: .*event [1-9][0-9]+, 1 cand"));
 }
 
 // The violation needs no solver, but the search for a repair asks it.

@@ -2,7 +2,7 @@
 kelpie_test_program(meaning_diff_test IN verb_tests)
 kelpie_test(meaning_diff_test SANITIZED
   SOURCES runs_test.cpp sets_test.cpp hidden_work_test.cpp revisions_test.cpp
-  DEPENDS checker/cli)
+  DEPENDS checker/cli LINKS kelpie_test_golden)
 kelpie_test(diff_law_test SOURCES random_runs_test.cpp statistics_test.cpp DEPENDS checker/cli LABELS laws)
 kelpie_law(diff_law_nightly_test OF diff_law_test FILTER RandomRunsTest.*)
 kelpie_sample(diff_law_test CASES 10 FILTER RandomRunsTest.*)

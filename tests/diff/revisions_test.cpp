@@ -1,5 +1,7 @@
 // Two revisions of a specification over the same traces.
 #include "tests/diff/diff_fixture.h"
+#include "tests/support/golden.h"
+#include "tests/support/places.h"
 
 namespace kelpie::cli::revisions_test {
 namespace {
@@ -19,14 +21,8 @@ TEST_F(RevisionsDiffTest, NamesTheConjunctThatChangesAVerdict) {
       WriteLines("c.jsonl", {Deposit("a1", 50), Deposit("a1", 150)}), WriteLines("d.jsonl", {End("r")})};
   const VerbRun run = DiffRevisions(kBank, WithLimit("10"), traces);
   EXPECT_EQ(run.exit, 1);
-  EXPECT_EQ(Replaced(run.out, Path(""), ""), R"(the verdict changes on 2 of 4 traces
-  newly rejected: in the head, the guard `n <= 10` is false (Bank.tla:7)
-    b.jsonl: event 2 (b.jsonl:2), Deposit(a = "a1", n = 50)
-  rejected differently: in the base, the guard `n <= 100` is false (Bank.tla:7); in the head, the guard `n <= 10` is false (Bank.tla:7)
-    c.jsonl: base: event 2 (c.jsonl:2), Deposit(a = "a1", n = 150); head: event 1 (c.jsonl:1), Deposit(a = "a1", n = 50)
-  accepted by both: 1 trace
-  rejected by both, for the same reason: 1 trace
-)");
+  EXPECT_TRUE(kelpie::test::CompareGolden(std::string(kSourceDir) + "/tests/diff/testdata/changed_verdicts.txt",
+                                          Replaced(run.out, Path(""), "")));
   const nlohmann::json back =
       DiffRevisions(WithLimit("10"), kBank, {traces[1], "--json", "--html", Path("a.html")}).json();
   EXPECT_EQ(back["traces"][0]["change"], "newly_accepted");

@@ -1,5 +1,8 @@
 // Two runs by meaning, and the options of the verb.
 #include "tests/diff/diff_fixture.h"
+#include "tests/support/golden.h"
+#include "tests/support/mentions.h"
+#include "tests/support/places.h"
 #include "trace/cli/trace_verbs.h"
 
 namespace kelpie::cli::runs_test {
@@ -39,21 +42,8 @@ TEST_F(RunsDiffTest, WithoutASpecificationBothProgramsPrintTheSame) {
 
 TEST_F(RunsDiffTest, ShowsBothStepsAndBothStates) {
   const VerbRun run = DiffLines({Deposit("a1", 2), Deposit("a1", 3)}, {Deposit("a1", 2), Deposit("a1", 4)});
-  EXPECT_EQ(Replaced(run.out, Path(""), ""), R"(the runs differ under Bank after 1 equal step
-  they take the same action with different values
-
-  left   Deposit(a = a1, n = 3)
-         event 2 (left.jsonl:2)
-  right  Deposit(a = a1, n = 4)
-         event 2 (right.jsonl:2)
-
-  n is 3 on the left and 4 on the right
-
-    state        before  after left  after right
-  > balance[a1]  3       6           7
-    open         {}      {}          {}
-    mode         "day"   "day"       "day"
-)");
+  EXPECT_TRUE(kelpie::test::CompareGolden(std::string(kSourceDir) + "/tests/diff/testdata/different_steps.txt",
+                                          Replaced(run.out, Path(""), "")));
   EXPECT_TRUE(
       Ends(DiffLines({Deposit("a1", 2)}, {Deposit("a1", 150)}), 1, "the guard `n <= 100` is false (Bank.tla:7)"));
 }
@@ -142,7 +132,7 @@ TEST_F(RunsDiffTest, ConstantsThatAgreeUnderTheRenamingGetNoNote) {
   EXPECT_THAT(same.out, testing::Not(testing::HasSubstr("note")));
   const nlohmann::json notes = DiffLines(run("o1", "o2", ",'o3'"), run("p1", "p2"), {"--json"}).json()["notes"];
   ASSERT_EQ(notes.size(), 1U);
-  EXPECT_THAT(notes[0].get<std::string>(), testing::HasSubstr("the headers differ in constants.Accounts: "));
+  EXPECT_THAT(notes[0].get<std::string>(), Mentions("headers", "constants.Accounts: "));
 }
 
 TEST_F(RunsDiffTest, IdsInsideOfValuesAreRenamedToo) {

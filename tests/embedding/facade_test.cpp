@@ -16,6 +16,7 @@
 #include "checker/os/process.h"
 #include "checker/report/text.h"
 #include "checker/report/witness.h"
+#include "tests/support/mentions.h"
 #include "tests/support/places.h"
 #include "tests/support/temp_dir.h"
 
@@ -129,10 +130,9 @@ TEST_F(Facade, StrictNamesWhatWasNotChecked) {
   options_.is_strict = true;
   const TraceResult unexercised = Check(kTake);
   EXPECT_EQ(unexercised.result.verdict, Verdict::kInconclusive);
-  EXPECT_THAT(report::CheckText(unexercised), HasSubstr("--strict found actions that were never taken: Give"));
+  EXPECT_THAT(report::CheckText(unexercised), Mentions("--strict", "never taken: Give"));
   EXPECT_EQ(Check(std::string(kTake) + kGive).result.verdict, Verdict::kConforms);
-  EXPECT_THAT(report::CheckText(Check(std::string(kTake) + kGive + "{\"acti")),
-              HasSubstr("--strict found advice to follow: cut-off"));
+  EXPECT_THAT(report::CheckText(Check(std::string(kTake) + kGive + "{\"acti")), Mentions("--strict", ": cut-off"));
 }
 
 TEST_F(Facade, TheSolverDecidesAStepOverAnInfiniteSet) {

@@ -4,6 +4,7 @@
 #include <thread>
 
 #include "tests/logs/inputs_fixture.h"
+#include "tests/support/mentions.h"
 #include "trace/file/trace_reader.h"
 #include "trace/value/proto.h"
 
@@ -81,7 +82,9 @@ TEST_F(Encodings, Utf16CharactersSurviveEveryBufferBoundary) {
 
 TEST_F(Encodings, BrokenUtf16IsReported) {
   const std::string whole = Utf16(u"\uFEFF" + Wide(kBothActions), false);
-  EXPECT_TRUE(Exits(CheckText(whole + "{"), 0, "trace:3: the last line is cut off"));
+  const VerbRun torn = CheckText(whole + "{");
+  EXPECT_EQ(torn.exit, 0);
+  EXPECT_THAT(torn.out, Mentions("trace:3: ", "[cut-off]"));
   EXPECT_TRUE(Exits(CheckText(whole + Utf16(u"{\"action\":\"\xD83D", false)), 0, "cut off"));
   EXPECT_TRUE(Exits(CheckText(whole + Utf16(u"{\"action\":\"\xD83D\"}\n", false)), 3, "invalid-text"));
 }
@@ -115,7 +118,7 @@ TEST_F(Encodings, ADelimitedStreamIsChecked) {
   EXPECT_TRUE(Exits(CheckText(begun + wrong), 1, "at event 2"));
   EXPECT_TRUE(Exits(ThroughPipe(begun, trace::cli::RunTrace, {"cat", Path("pipe"), "--from", "1"}), 0, "seven"));
   for (std::size_t size = 1; size < wrong.size(); ++size)
-    EXPECT_TRUE(Exits(CheckText(begun + wrong.substr(0, size)), 0, "the last message is cut off")) << size;
+    EXPECT_TRUE(Exits(CheckText(begun + wrong.substr(0, size)), 0, "[cut-off]")) << size;
   EXPECT_TRUE(Exits(CheckText(begun + Delimited(IncX(2, 2) + "\x78\x01")), 2, "[unknown-fields]"));
   EXPECT_TRUE(Exits(CheckText(begun + begun), 3, "misplaced-header"));
   EXPECT_TRUE(Exits(CheckText(begun + "\xFF\xFF\xFF\xFF\xFF"), 3, "bad-frame"));

@@ -8,6 +8,7 @@
 #include "checker/driver/following.h"
 #include "checker/os/interrupt.h"
 #include "tests/support/cli_fixture.h"
+#include "tests/support/mentions.h"
 #include "trace/file/trace_reader.h"
 
 namespace kelpie::cli::following_trace_test {
@@ -83,7 +84,7 @@ TEST_F(TracesTest, ASignalEndsItWithTheVerdictSoFar) {
   interrupter.join();
   EXPECT_EQ(run.exit, 0) << run.out << run.err;
   EXPECT_EQ(run.json()["events"], 2);
-  EXPECT_EQ(run.json()["diagnostics"][0]["message"], "the trace goes on: this is about its first 2 events");
+  EXPECT_THAT(run.json()["doubts"].dump(), Mentions("\"unfinished-trace\""));
 }
 
 // n1 is refused. Whether n2 had done something before is known when n2 has spoken again.
@@ -132,7 +133,7 @@ TEST_F(TracesTest, AFileThatBecomesShorterIsNoTrace) {
   EXPECT_TRUE(reader->Next(event).ok());
   const auto third = reader->Next(event);
   ASSERT_FALSE(third.ok());
-  EXPECT_EQ(third.error().message, "the trace has become shorter while it was followed");
+  EXPECT_THAT(third.error().message, Mentions("shorter", "followed"));
 }
 
 // --- many traces
@@ -283,10 +284,10 @@ TEST_F(TracesTest, PairsOfActionsAreComparedWithAnExploration) {
 
   const VerbRun other = with(trace);
   EXPECT_EQ(other.exit, 3);
-  EXPECT_NE(other.err.find("is no result of an exploration"), std::string::npos) << other.err;
+  EXPECT_THAT(other.err, Mentions("no result", "exploration")) << other.err;
   const VerbRun uncounted = with(Write("uncounted.json", Explore({spec, "--json"}).out));
   EXPECT_EQ(uncounted.exit, 3);
-  EXPECT_NE(uncounted.err.find("has no pairs of actions"), std::string::npos) << uncounted.err;
+  EXPECT_THAT(uncounted.err, Mentions("no pairs")) << uncounted.err;
   EXPECT_EQ(with(Path("missing.json")).exit, 3);
   EXPECT_EQ(Check({trace, "--spec", spec, "--explored", explored}).exit, 3);  // nothing is counted
 }
@@ -312,7 +313,7 @@ TEST_F(TracesTest, OneTraceIsFollowedAtATime) {
   const std::string trace = Write("run.jsonl", Up(1));
   const VerbRun run = Check({trace, trace, "--spec", Path("Count.tla"), "--follow"});
   EXPECT_EQ(run.exit, 3);
-  EXPECT_NE(run.err.find("--follow: one trace at a time"), std::string::npos) << run.err;
+  EXPECT_THAT(run.err, Mentions("--follow: ", "one trace")) << run.err;
 }
 
 }  // namespace

@@ -1,5 +1,6 @@
 // Verdicts on logs in the forms that collectors and spreadsheets give them, and `kelpie lines`.
 #include "tests/logs/inputs_fixture.h"
+#include "tests/support/mentions.h"
 
 namespace kelpie::cli::log_forms_test {
 namespace {
@@ -109,9 +110,13 @@ TEST_F(LogForms, FilesAreNodesByAGuessThatTheReportStates) {
   const auto check = [this](const std::string& fields) {
     return CheckFile(Path("run"), {"--map", MappingWith(fields), "--strict"});
   };
-  EXPECT_TRUE(Exits(check("<<>>"), 2, "a.log, b.log were taken as concurrent nodes"));
+  const VerbRun guessed = check("<<>>");
+  EXPECT_EQ(guessed.exit, 2);
+  EXPECT_THAT(guessed.out, Mentions("a.log, b.log", "[guessed-nodes]"));
   Write("run/a-1.log", "op=get v=1\n");
-  EXPECT_TRUE(Exits(check("<<>>"), 2, "[guessed-nodes]"));
+  const VerbRun doubted = check("<<>>");
+  EXPECT_EQ(doubted.exit, 2);
+  EXPECT_THAT(doubted.out, Mentions("a.log, b.log", "[guessed-nodes]"));
   const VerbRun confirmed = check("[node |-> LineFile]");
   EXPECT_TRUE(Exits(confirmed, 0));
   EXPECT_THAT(confirmed.out, Not(HasSubstr("warning")));
@@ -198,7 +203,7 @@ TEST_F(LogForms, AKeyThatAReturnRepeatsHasNoValue) {
       EXPECT_TRUE(Exits(Map(begun + "c=a t=return v=1 v=1\n", kPairedByNode), 0)) << result << call;
       const VerbRun repeated = Map(begun + "c=a t=return v=1 v=2\n", kPairedByNode);
       EXPECT_NE(repeated.exit, 0) << result << call;
-      EXPECT_THAT(repeated.out, HasSubstr("\"v\", which has no single value")) << result << call;
+      EXPECT_THAT(repeated.out, Mentions("\"v\"", "no single value")) << result << call;
     }
   }
 }

@@ -1,5 +1,6 @@
 // Verdicts on logs as other programs write them: their own fields, their order, and LogFields.
 #include "tests/logs/inputs_fixture.h"
+#include "tests/support/mentions.h"
 
 namespace kelpie::cli::logs_test {
 namespace {
@@ -44,7 +45,9 @@ Next == \E c \in {"a", "b"} : Acquire(c) \/ Release(c))");
 TEST_F(Logs, ANodeFieldDoesNotHideAViolationInSilence) {
   const std::vector<std::string> lines = {R"(+a "node":"a")", R"(+b "node":"b")", R"(-a "node":"a")",
                                           R"(-b "node":"b")"};
-  EXPECT_TRUE(Exits(MapLines(lines), 2, "log:2: this line is refused in the order of the file"));
+  const VerbRun doubted = MapLines(lines);
+  EXPECT_EQ(doubted.exit, 2);
+  EXPECT_THAT(doubted.out, Mentions("log:2: ", "[file-order]"));
   EXPECT_TRUE(Exits(MapLines(lines, "", {"--order", "file"}), 1, "log:2"));
   EXPECT_TRUE(Exits(MapLines(lines, "<<>>"), 1, "log:2"));
   EXPECT_TRUE(Exits(MapLines(lines, "[node |-> event.node]"), 1, "log:2"));
@@ -66,7 +69,9 @@ TEST_F(Logs, AKindFieldDoesNotHideALineInSilence) {
   rules_ += kSkipsOthers;
   for (const std::string kind : {"mark", "end"}) {
     const std::vector<std::string> lines = {"+a", R"(+b "kind":")" + kind + "\"", "-a"};
-    EXPECT_TRUE(Exits(MapLines(lines), 2, "log:2: a rule would take this line"));
+    const VerbRun doubted = MapLines(lines);
+    EXPECT_EQ(doubted.exit, 2);
+    EXPECT_THAT(doubted.out, Mentions("log:2: ", "[withheld-line]"));
     EXPECT_TRUE(Exits(MapLines(lines, "", {"--strict"}), 2));
     EXPECT_TRUE(Exits(MapLines(lines, "<<>>"), 1, "log:2"));
   }
@@ -164,8 +169,7 @@ TEST_F(Logs, TextBetweenOwnEventsIsAnErrorUnlessItIsSkipped) {
   const std::string acquire = R"({"action":"Acquire","args":["a"]})";
   EXPECT_TRUE(Exits(CheckText("starting up\n" + acquire), 3, "\"starting up\""));
   EXPECT_TRUE(Exits(CheckText(acquire + "\nWARN reset\n"), 3, "--skip-text"));
-  EXPECT_TRUE(
-      Exits(CheckText("up\nINFO " + acquire + "\nlevel=warn\n", {"--skip-text"}), 0, "2 lines of text were skipped"));
+  EXPECT_TRUE(Exits(CheckText("up\nINFO " + acquire + "\nlevel=warn\n", {"--skip-text"}), 0, ": 2 lines of text"));
   EXPECT_TRUE(Exits(CheckText("up\nINFO " + acquire + "\n" + acquire, {"--skip-text"}), 1, "trace:3"));
   EXPECT_TRUE(Exits(Map(Write("log", "up\nINFO " + Lines({"+a", "+b"})), "", {"--skip-text"}), 1, "log:3"));
 }
@@ -173,7 +177,7 @@ TEST_F(Logs, TextBetweenOwnEventsIsAnErrorUnlessItIsSkipped) {
 TEST_F(Logs, ANumberThatJsonLacksGetsACureWithoutAMapping) {
   for (const std::string number : {"NaN", "Infinity"}) {
     EXPECT_TRUE(Exits(MapLines({"+a", R"(-a "load":)" + number}), 0));
-    EXPECT_TRUE(Exits(CheckText(R"({"args":[)" + number + "]}\n"), 3, "write such a number as a string"));
+    EXPECT_TRUE(Exits(CheckText(R"({"args":[)" + number + "]}\n"), 3, "NaN or Infinity"));
   }
 }
 

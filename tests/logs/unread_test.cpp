@@ -1,5 +1,6 @@
 // What a reader leaves out is a doubt or advice in every verb. What release f859846 stored still opens.
 #include "tests/logs/inputs_fixture.h"
+#include "tests/support/mentions.h"
 
 namespace kelpie::cli::unread_test {
 namespace {
@@ -74,8 +75,8 @@ TEST_F(Unread, FilesAndSubfolders) {
   Write("run/more.jsonl/f.jsonl", "{}");
   ExpectWarning(kDoubt, Path("run"), "unread-file", "run/b.json", "unread-file,unread-folder");
   const VerbRun run = CheckFile(Path("run"));
-  for (const std::string& name : names) EXPECT_THAT(run.out, HasSubstr("run/" + name + ": the file was not read"));
-  EXPECT_THAT(run.out, HasSubstr("run/more.jsonl: the subfolder was not read"));
+  for (const std::string& name : names) EXPECT_THAT(run.out, Mentions("run/" + name + ": ", "[unread-file]"));
+  EXPECT_THAT(run.out, Mentions("run/more.jsonl: ", "[unread-folder]"));
 }
 
 TEST_F(Unread, BadInputNamesAFileThatWasNotRead) {

@@ -1,5 +1,6 @@
 // What a pass says that it rests on, the warnings about a mapping, and --sensitivity under a mapping.
 #include "tests/support/mapped_log_fixture.h"
+#include "tests/support/mentions.h"
 
 namespace kelpie::cli::basis_test {
 
@@ -75,11 +76,11 @@ TEST_F(BasisTest, AnUnreadFieldWithANamesakeIsAWarning) {
                     {"app.log:1: no rule reads the field `state.water_level`, which is named like the variable "
                      "waterLevel",
                      "[unread-field]"}));
-  EXPECT_TRUE(Gives(Map(rules, log_, {"--strict"}), 2, {"compared with the log: no state"}));
+  EXPECT_TRUE(Gives(Map(rules, log_, {"--strict"}), 2, {"log: no state"}));
   for (const char* declared : {R"(UnreadFields == {"state.water_level"})", R"(UnreadFields == {"state"})"})
     EXPECT_TRUE(Gives(Map(rules + declared, log_, {"--strict"}), 0, {"water_level"}));
-  EXPECT_TRUE(Gives(Map(Rules("Fill(2)"), {R"({"op": "refill", "amount": 3})", log_[1]}, {"--strict"}), 2,
-                    {"the parameter amount of Fill"}));
+  EXPECT_TRUE(
+      Gives(Map(Rules("Fill(2)"), {R"({"op": "refill", "amount": 3})", log_[1]}, {"--strict"}), 2, {"amount of Fill"}));
   EXPECT_TRUE(Gives(Map(rules + "UnreadFields == 3", log_), 3, {"UnreadFields is no set of strings"}));
 }
 
@@ -120,7 +121,7 @@ TEST_F(BasisTest, TheReportsForCiHaveIt) {
     std::ostringstream text;
     text << std::ifstream(Path("report." + file)).rdbuf();
     EXPECT_THAT(text.str(), HasSubstr("compared with the log: 1 of 2 variables (waterLevel)")) << file;
-    EXPECT_THAT(text.str(), HasSubstr("no rule reads the fields caller, state.up")) << file;
+    EXPECT_THAT(text.str(), Mentions("no rule", "caller, state.up")) << file;
   }
 }
 

@@ -2,6 +2,7 @@
 #include <gmock/gmock.h>
 
 #include "tests/support/cli_fixture.h"
+#include "tests/support/mentions.h"
 
 namespace kelpie::cli::init_test {
 namespace {
@@ -217,7 +218,7 @@ TEST_F(InitTest, SaysWhatIsLeftToDo) {
       "Reset == x' = <<0, None>>\nNext == Add \\/ Reset\n");
   const VerbRun init = Init("op=add\n");
   EXPECT_EQ(init.exit, 2);
-  EXPECT_THAT(init.out, HasSubstr("constant Step needs a value in"));
+  EXPECT_THAT(init.out, Mentions("constant Step", "needs a value"));
   EXPECT_THAT(Text("Map.cfg"), HasSubstr("CONSTANT None = None"));
   Write("Map.cfg", Text("Map.cfg") + "CONSTANT Step = 2\n");
   EXPECT_EQ(CheckLog("op=add\n").exit, 0);
@@ -241,7 +242,7 @@ TEST_F(InitTest, WritesNoValueThatAModelFileCannotHold) {
   Spec(kGate);
   const VerbRun init = Init(R"({"op": "enter", "car": "a\"b"})");
   EXPECT_EQ(init.exit, 2);
-  EXPECT_THAT(init.out, HasSubstr("a model file has no escapes"));
+  EXPECT_THAT(init.out, Mentions("model file", "no escapes"));
 }
 
 TEST_F(InitTest, OverwritesNothingAndWritesNothingForBadInput) {
@@ -458,11 +459,11 @@ Fine == TRUE
 TEST_F(InitTest, HidesAnActionOnlyIfTheLogNeedsItMoreThanOnce) {
   Spec(kGate, "CONSTANT Car = {a, b}");
   const std::string log = "op=enter car=a\nop=enter car=b\n";
-  EXPECT_THAT(Init(log).out, HasSubstr("one step of Leave without a line would explain the log"));
+  EXPECT_THAT(Init(log).out, Mentions("one step", "Leave", "explain"));
   EXPECT_EQ(CheckLog(log).exit, 1);
   std::filesystem::remove(Path("Map.tla"));
   std::filesystem::remove(Path("Map.cfg"));
-  EXPECT_THAT(Init(log + log).out, HasSubstr("only if steps of Leave happen without a line"));
+  EXPECT_THAT(Init(log + log).out, Mentions("only if", "Leave", "without a line"));
   EXPECT_EQ(CheckLog(log + log).exit, 0);
 }
 

@@ -1,5 +1,6 @@
 // What a report says about a line that a mapping rejects: the compared values, the step that was meant, its writers.
 #include "tests/logs/inputs_fixture.h"
+#include "tests/support/mentions.h"
 
 namespace kelpie::cli::mapped_reasons_test {
 namespace {
@@ -94,7 +95,7 @@ Next == \/ IF done < ready THEN Apply(ready) ELSE Undo(1)
   EXPECT_EQ(Json("Apply(event.n)", "n=2\n")["conjuncts"][0]["bindings"]["ready"], 3);
   EXPECT_THAT(Text("Apply(event.n)", "n=3\nn=3\n"), ContainsRegex("> done < ready.*\n +done += 3 +set by event 1"));
   EXPECT_THAT(Text("Undo(event.n)", "n=1\n"), AllOf(HasSubstr("another branch"), ContainsRegex("ready += 3")));
-  EXPECT_THAT(Text("Skip(event.n, event.m)", "n=3 m=2\n"), HasSubstr("2 is not in the set from which Next takes m"));
+  EXPECT_THAT(Text("Skip(event.n, event.m)", "n=3 m=2\n"), Mentions("2 is not", "Next takes m"));
 }
 
 TEST_F(MappedReasons, AFieldThatAFormulaReadsIsRepaired) {
@@ -160,7 +161,7 @@ TEST_F(MappedReasons, ALineWithoutAnActionIsTheActionThatChangesWhatItChanged) {
       "VARIABLES a, b\nInit == a = 0 /\\ b = 0\nA == a' = 1 /\\ b' = b\nB == a > 0 /\\ b' = 1 /\\ a' = a\nNext == A "
       "\\/ B");
   EXPECT_THAT(Text("Next /\\ (a = event.a /\\ b = event.b)'", "a=0 b=7\n"),
-              AllOf(HasSubstr("B is nearest to what the event changed"), HasSubstr("> a > 0")));
+              AllOf(Mentions("B is nearest"), HasSubstr("> a > 0")));
 }
 
 TEST_F(MappedReasons, ABranchThatNextNeverTakesIsNotBlamed) {

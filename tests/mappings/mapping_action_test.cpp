@@ -4,6 +4,7 @@
 #include <thread>
 
 #include "tests/support/cli_fixture.h"
+#include "tests/support/mentions.h"
 
 namespace kelpie::cli::mapping_action_test {
 
@@ -361,7 +362,7 @@ TEST_F(MappingActionTest, ASmallerLogKeepsItsLinesAsTheyAreWritten) {
   const VerbRun run = Run(round + round + round + round + round, rule, R"(IgnoredLines == event.text = "tick")",
                           {"--minimize", Path("small")});
   Expect(run, 1, {"Small"});
-  EXPECT_THAT(run.err, HasSubstr(" of 25 events, refused for the same reason"));
+  EXPECT_THAT(run.err, Mentions(" of 25 events", "same reason"));
   Expect(Check({Path("small/log.jsonl"), "--map", Path("Map.tla")}), 1, {"Small"});
   const std::string small = Read("small/log.jsonl");
   EXPECT_THAT(small, AllOf(HasSubstr(sent), Not(HasSubstr("tick"))));

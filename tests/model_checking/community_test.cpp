@@ -4,6 +4,7 @@
 #include <iterator>
 
 #include "tests/support/cli_fixture.h"
+#include "tests/support/mentions.h"
 
 namespace kelpie::cli::community_test {
 namespace {
@@ -116,7 +117,7 @@ TEST_F(CommunityVerb, LogsAreFollowed) {
   // What is no number here may stand in the log, but not in a sum.
   EXPECT_EQ(follow(head + "{\"op\": \"drop\", \"by\": 1, \"at\": 1.5, \"of\": null}\n").exit, 0);
   const std::string no_number = error(head + "{\"op\": \"drop\", \"by\": null}\n");
-  EXPECT_NE(no_number.find("expected an integer, found null"), std::string::npos) << no_number;
+  EXPECT_THAT(no_number, Mentions("integer", "found null")) << no_number;
   const std::string fraction = error(head + "{\"op\": \"drop\", \"by\": 1.5}\n");
   EXPECT_NE(fraction.find("expected an integer, found 1.5"), std::string::npos) << fraction;
   EXPECT_NE(fraction.find("milliseconds"), std::string::npos) << fraction;

@@ -1,6 +1,7 @@
 // `explore` against TLC's recorded answers: the same result for every model, the same counts
 // where it is ok, a counterexample of the same length where it is not.
 #include "tests/support/cli_fixture.h"
+#include "tests/support/mentions.h"
 #include "tests/support/places.h"
 
 namespace kelpie::cli::explore_test {
@@ -170,7 +171,7 @@ TEST_F(ExploreLimits, TakesTheOptionsOfTlc) {
                                           "-cleanup", "-coverage", "1",        "--json",   Path("Ends")};
   const VerbRun run = Explore(given);
   EXPECT_EQ(run.json()["result"], "deadlock") << run.err;
-  EXPECT_EQ(run.err, "-metadir has no meaning here and is ignored\n-cleanup has no meaning here and is ignored\n");
+  EXPECT_THAT(run.err, Mentions("-metadir ", "ignored\n-cleanup ", "ignored\n"));
   std::vector<std::string> unchecked = given;
   unchecked.insert(unchecked.begin(), {"-deadlock", "--accept-doubt", "nothing-checked"});
   EXPECT_EQ(Explore(unchecked).json()["result"], "ok");
@@ -237,7 +238,7 @@ TEST_F(ExploreLimits, NoInitialStateIsSaid) {
   Write("None.cfg", "INIT Init\nNEXT Next\nINVARIANT Never\n");
   const VerbRun none = Explore({Path("None.tla")});
   EXPECT_EQ(none.exit, 2);
-  EXPECT_NE(none.out.find("no state satisfies the initial predicate"), std::string::npos) << none.out;
+  EXPECT_THAT(none.out, Mentions("no state", "initial predicate")) << none.out;
   Write("None.cfg", "INIT Some\nNEXT Next\n");
   const VerbRun some = Explore({Path("None.tla")});
   EXPECT_EQ(some.out.find("no state satisfies"), std::string::npos) << some.out;
@@ -307,7 +308,7 @@ TEST_F(ExplorePossible, WhatIsNeverMetIsTold) {
   EXPECT_EQ(Count("_POSSIBLE Wrong").json()["result"], "evaluation");
   EXPECT_EQ(Count("_POSSIBLE Four INVARIANT Two").json()["violated"], "Two");
   EXPECT_EQ(Count("_POSSIBLE Four").exit, 1);
-  EXPECT_NE(Explore({Path("Count.tla")}).out.find("Four was never true, and _POSSIBLE names it"), std::string::npos);
+  EXPECT_THAT(Explore({Path("Count.tla")}).out, Mentions("Four", "never true", "_POSSIBLE"));
 }
 
 // Asked every 65,536 states or 1,000 behaviors: of a small model never, as by TLC, which asks every minute.

@@ -3,6 +3,7 @@
 #include <filesystem>
 
 #include "tests/support/cli_fixture.h"
+#include "tests/support/mentions.h"
 
 namespace kelpie::cli::memory_test {
 namespace {
@@ -124,8 +125,7 @@ Returns == []<>(x = 0)
 TEST_F(Memory, ADirectoryThatTakesNoFilesIsAnError) {
   const VerbRun run = Explore({Pairs(), "--max-memory", "4", "--spill", "/proc", "--json"});
   EXPECT_EQ(run.exit, 3);
-  EXPECT_NE(run.json()["diagnostics"][0]["message"].get<std::string>().find("/proc: there can be no file"),
-            std::string::npos);
+  EXPECT_THAT(run.json()["diagnostics"][0]["message"].get<std::string>(), Mentions("/proc: ", "no file"));
   const VerbRun missing = Explore({Pairs(), "--max-memory", "4", "--spill", Path("none")});
   EXPECT_EQ(missing.exit, 3);
   const VerbRun alone = Explore({Pairs(), "--spill", folder_.string()});

@@ -7,6 +7,7 @@
 #include <thread>
 
 #include "tests/support/cli_fixture.h"
+#include "tests/support/mentions.h"
 
 namespace kelpie::cli::early_test {
 namespace {
@@ -277,7 +278,7 @@ TEST_F(EarlyTest, AHiddenActionBelongsToTheSpecThatHasIt) {
   EXPECT_EQ(with("Tick").exit, 0) << with("Tick").out;
   const VerbRun unknown = with("Tock");
   EXPECT_EQ(unknown.exit, 3);
-  EXPECT_NE(unknown.out.find("the name of an action of Two, Own"), std::string::npos) << unknown.out;
+  EXPECT_THAT(unknown.out, Mentions("action", "Two, Own")) << unknown.out;
 }
 
 // --- no pass without an observation

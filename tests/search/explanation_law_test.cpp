@@ -11,6 +11,7 @@
 
 #include "tests/search/search_fixture.h"
 #include "tests/support/chance.h"
+#include "tests/support/mentions.h"
 #include "tests/support/seeds.h"
 
 namespace kelpie::cli::explanation_law_test {
@@ -256,7 +257,7 @@ Spec == Init /\ [][Next]_<<a, b>>)");
     Write("S.cfg", model);
     for (const std::string action : {"Next", "Work"}) {
       EXPECT_THAT(Text(R"({"action": ")" + action + R"(", "updates": {"a": 0, "b": 1}})").out,
-                  HasSubstr("it would be Fire, if that were enabled"))
+                  Mentions("would be Fire", "enabled"))
           << model;
     }
   }

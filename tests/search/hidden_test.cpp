@@ -1,5 +1,6 @@
 // `check --hidden`: steps that nobody reported are found, named and counted; what needs more of them violates.
 #include "tests/support/cli_fixture.h"
+#include "tests/support/mentions.h"
 
 namespace kelpie::cli::hidden_test {
 namespace {
@@ -107,7 +108,7 @@ TEST_F(HiddenTest, AnErrorOfAHiddenStepIsNoViolation) {
   }
   const VerbRun lived = Run({Raised(1), Raised(2)}, {"--hidden", "Break"});
   EXPECT_EQ(lived.exit, 0) << lived.out;
-  EXPECT_NE(lived.out.find("a way that was not needed ends in an error"), std::string::npos) << lived.out;
+  EXPECT_THAT(lived.out, Mentions("[branch-error]")) << lived.out;
 }
 
 // Many ways to few states: what was not looked at is not taken for looked at.

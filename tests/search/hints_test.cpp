@@ -2,6 +2,7 @@
 #include <gmock/gmock.h>
 
 #include "tests/search/search_fixture.h"
+#include "tests/support/mentions.h"
 
 namespace kelpie::cli::hints_test {
 namespace {
@@ -66,7 +67,7 @@ Next == Put)");
   const VerbRun run = Text(R"({"action":"Put"})", {"--max-explain", "10000"});
   EXPECT_EQ(run.exit, 1);
   EXPECT_THAT(run.out, HasSubstr("> x > 0"));
-  EXPECT_THAT(run.out, HasSubstr("the explanation is incomplete: the limit max-explain (10000)"));
+  EXPECT_THAT(run.out, Mentions("explanation", "max-explain (10000)"));
 }
 
 TEST_F(HintsTest, TheCheckThatFailedIsKnownWithoutAnExplanation) {
@@ -80,15 +81,14 @@ Init == x = 0
 Put(a, b, c) == a + b + c < x /\ x' = 1
 Next == \E a, b, c \in 1..100000 : Put(a, b, c))");
   const std::string trace = R"({"action":"Put","args":[1,1,1]})";
-  EXPECT_THAT(Text(trace, {"--max-explain", "10000"}).out,
-              HasSubstr("not all repairs were tried: the limit max-explain"));
+  EXPECT_THAT(Text(trace, {"--max-explain", "10000"}).out, Mentions("repairs", "max-explain"));
   EXPECT_EQ(InVain(Result(trace, {"--max-explain", "10000"})), "");
 }
 
 TEST_F(HintsTest, RepairsAreFoundInAnInfiniteSet) {
   Cell();
   const std::string out = Text(R"({"action":"Get","args":{"r":9}})").out;
-  EXPECT_THAT(out, HasSubstr("accepted if the argument r were 3 instead of 9"));
+  EXPECT_THAT(out, Mentions("accepted if", "argument r ", "3 instead of 9"));
   EXPECT_THAT(out, HasSubstr("accepted if Set(v = 9) had happened before it"));
   EXPECT_THAT(out, Not(HasSubstr("another value of r")));
 }
@@ -111,9 +111,9 @@ Add(k) == x' = x + 10 * k
 Node(n) == Add(n)
 Next == Put \/ \E n \in 1..3 : Node(n))");
   EXPECT_THAT(Text(R"({"action":"Put","args":{"v":1},"updates":{"x":2}})").out,
-              HasSubstr("accepted if the argument v were 2 instead of 1"));
+              Mentions("accepted if", "argument v ", "2 instead of 1"));
   EXPECT_THAT(Text(R"({"action":"Node","args":{"n":1},"updates":{"x":20}})").out,
-              HasSubstr("accepted if the argument n were 2 instead of 1"));
+              Mentions("accepted if", "argument n ", "2 instead of 1"));
 }
 
 TEST_F(HintsTest, LargerBoundsAreNotCalledTriedBeyondTheLimit) {
@@ -130,7 +130,7 @@ Tick == x > 0 /\ x' = x + 10
 Ring == x = 11 /\ x' = 0
 Next == Tick \/ Ring \/ \E n \in 1..2 : Put(n))");
   const std::string trace = "{\"action\":\"Put\",\"args\":[1],\"updates\":{\"x\":7}}\n{\"action\":\"Ring\"}";
-  EXPECT_THAT(Text(trace, {"--hidden", "Tick"}).out, HasSubstr("accepted if it showed x = 1 instead of 7\n"));
+  EXPECT_THAT(Text(trace, {"--hidden", "Tick"}).out, Mentions("accepted if", "x = 1 instead of 7\n"));
 }
 
 TEST_F(HintsTest, PositionalArgumentsHaveTheNamesOfTheParameters) {

@@ -9,6 +9,7 @@
 #include <vector>
 
 #include "tests/search/search_fixture.h"
+#include "tests/support/mentions.h"
 
 namespace kelpie::cli::long_orders_test {
 namespace {
@@ -174,7 +175,7 @@ TEST_F(LongOrdersTest, AnInvariantOfOneRowIsRefutedBesideOneOverAllRows) {
 TEST_F(LongOrdersTest, AnInvariantOverAllRowsIsRefutedByTheLastState) {
   const json result = Bank(3'000, Fault::kMoneyMade, Order::kVersions);
   ExpectFaultFound(result);
-  EXPECT_THAT(result["text"].get<std::string>(), HasSubstr("all end in a state that breaks Inv"));
+  EXPECT_THAT(result["text"].get<std::string>(), Mentions("all end", "breaks Inv"));
 }
 
 // The two steps touch different variables, and only the invariant says which must come first.

@@ -3,6 +3,7 @@
 #include <gmock/gmock.h>
 
 #include "tests/support/cli_fixture.h"
+#include "tests/support/mentions.h"
 
 namespace kelpie::cli::sure_verdicts_test {
 namespace {
@@ -54,7 +55,7 @@ TEST_F(SureVerdicts, AWayThatErredAtAnEarlierEventMayHaveExplainedTheTrace) {
   const VerbRun run = Run("{\"action\":\"A\"}\n{\"action\":\"Is\",\"args\":[2]}");
   EXPECT_EQ(run.exit, 3);
   EXPECT_THAT(run.out, HasSubstr("division by zero"));
-  EXPECT_THAT(run.out, HasSubstr("met at event 1 (t.jsonl:1), on a way that may explain the trace"));
+  EXPECT_THAT(run.out, Mentions("(t.jsonl:1)", "may explain"));
 }
 
 TEST_F(SureVerdicts, AWayThatErredBeforeACheckpointIsNotForgotten) {
@@ -134,7 +135,7 @@ Done == (x = 1) ~> (x = 3))",
   EXPECT_EQ(Run(lines, {"--hidden", "Step:1"}).exit, 1);
   const VerbRun run = Run(lines, {"--hidden", "Step:2"});
   EXPECT_EQ(run.exit, 0);
-  EXPECT_THAT(run.out, HasSubstr("Done holds only with hidden steps"));
+  EXPECT_THAT(run.out, Mentions("Done", "[hidden-at-end]"));
 }
 
 TEST_F(SureVerdicts, AHiddenStepThatTheSolverFoundIsNamedInTheWitness) {

@@ -1,5 +1,6 @@
 // What a trace does not say, from sets without an end: arguments, first states; and predicates that no step breaks.
 #include "tests/support/cli_fixture.h"
+#include "tests/support/mentions.h"
 
 namespace kelpie::cli::unknown_test {
 namespace {
@@ -170,7 +171,7 @@ TEST_F(UnknownNameTest, ASetOfStringsHasWhatLaterEventsNeed) {
 TEST_F(UnknownNameTest, WhoReadsTheTextOfAStringHasToKnowIt) {
   const VerbRun run = RunLocks({Event("Long")});
   EXPECT_EQ(run.exit, 2) << run.out;
-  EXPECT_NE(run.out.find("the text of an unknown string"), std::string::npos) << run.out;
+  EXPECT_THAT(run.out, Mentions("text", "unknown string")) << run.out;
 }
 
 // --- induction

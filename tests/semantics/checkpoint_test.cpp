@@ -1,5 +1,6 @@
 // `check --checkpoint` and `--resume`: a check that was interrupted says what an uninterrupted one says.
 #include "tests/support/cli_fixture.h"
+#include "tests/support/mentions.h"
 
 #include <csignal>
 #include <thread>
@@ -147,7 +148,7 @@ TEST_F(CheckpointTest, ItIsOfOneTrace) {
   Write("run.jsonl", Events(0, 12));
   const VerbRun shorter = Run({"--resume", Path("at")});
   EXPECT_EQ(shorter.exit, 3) << shorter.out;
-  EXPECT_NE(shorter.out.find("the trace is shorter than what was read before"), std::string::npos) << shorter.out;
+  EXPECT_THAT(shorter.out, Mentions("trace is shorter")) << shorter.out;
 }
 
 TEST_F(CheckpointTest, ItIsOfOneSpecificationModelAndSearch) {

@@ -1,6 +1,7 @@
 // An event may claim an action wherever Next applies it, and every argument that it names is compared.
 #include <gmock/gmock.h>
 
+#include "tests/support/mentions.h"
 #include "tests/support/small_spec_fixture.h"
 
 namespace kelpie::cli::claims_test {
@@ -205,7 +206,7 @@ Small == y = 0 /\ x \in {0, 1})");
   for (const char* event : {R"({"action":"Reset","reads":{"x":"1"}})", R"({"kind":"init","updates":{"x":2}})"}) {
     const VerbRun run = Run(event, {"--start", "Small"});
     EXPECT_EQ(run.exit, 1) << run.out << run.err;
-    EXPECT_THAT(run.out, HasSubstr("no state that satisfies Small"));
+    EXPECT_THAT(run.out, Mentions("no state", "Small"));
   }
   const VerbRun refused = Run(R"({"kind":"init","updates":{"x":"1"}})", {"--start", "Small"});
   EXPECT_EQ(refused.exit, 3) << refused.out << refused.err;

@@ -1,6 +1,7 @@
 // What a specification and its model file say is checked as TLC reads it, or is reported as not checked.
 #include <gmock/gmock.h>
 
+#include "tests/support/mentions.h"
 #include "tests/support/small_spec_fixture.h"
 
 namespace kelpie::cli::model_meaning_test {
@@ -41,7 +42,7 @@ TEST_F(ModelMeaning, AnInitialStateThatBreaksAPropertyIsAWarningWhileOthersExpla
   Specify(std::string(kCounter) + "Refines == From(0)", "PROPERTY Refines");
   const VerbRun run = Run(R"({"action":"Inc"})");
   EXPECT_EQ(run.exit, 0);
-  EXPECT_THAT(run.out, HasSubstr("an initial state of the spec breaks Refines"));
+  EXPECT_THAT(run.out, Mentions("initial state", "breaks Refines"));
 }
 
 TEST_F(ModelMeaning, InitialStatesThatCannotBeListedKeepThePropertyToo) {
@@ -55,7 +56,7 @@ TEST_F(ModelMeaning, AnAssumedStartReportsThatInitialConditionsAreNotChecked) {
   Specify(std::string(kCounter) + "Refines == From(0)\nSmall == x \\in 0..9", "PROPERTY Refines");
   const VerbRun run = Run(R"({"action":"Inc","updates":{"x":8}})", {"--start", "Small"});
   EXPECT_EQ(run.exit, 0);
-  EXPECT_THAT(run.out, HasSubstr("the initial condition of Refines is not checked"));
+  EXPECT_THAT(run.out, Mentions("initial", "Refines", "[unchecked-formula]"));
 }
 
 TEST_F(ModelMeaning, TemporalConjunctsOfTheSpecificationAreCheckedExceptForFairness) {

@@ -1,5 +1,6 @@
 // Liveness of a finite trace: satisfied, pending or violated, with what is owed and since which event.
 #include "tests/support/cli_fixture.h"
+#include "tests/support/mentions.h"
 
 namespace kelpie::cli::owed_test {
 namespace {
@@ -92,7 +93,7 @@ TEST_F(OwedTest, TheTextSaysWhatIsOwed) {
   EXPECT_NE(run.out.find("Desk violated at event 4"), std::string::npos) << run.out;
   EXPECT_NE(run.out.find("property Answered: violated"), std::string::npos) << run.out;
   EXPECT_NE(run.out.find("pending since event 2 (run.jsonl:2), Ask(m = 2) for m = 2: m \\in done"), std::string::npos) << run.out;
-  EXPECT_NE(run.out.find("violated, for the run is over"), std::string::npos) << run.out;
+  EXPECT_THAT(run.out, Mentions("violated, ", "over")) << run.out;
   EXPECT_EQ(run.out.find("  check "), std::string::npos) << run.out;
   const std::string of = R"({"node":"n1","incarnation":1,"seq":1,)" + Ask(2).substr(1);
   const json told = Told("Answered", {of});

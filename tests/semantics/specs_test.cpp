@@ -1,5 +1,6 @@
 // `check --spec FOLDER`: one run judged by every specification that sees it, and the others named.
 #include "tests/support/cli_fixture.h"
+#include "tests/support/mentions.h"
 
 namespace kelpie::cli::specs_test {
 namespace {
@@ -83,7 +84,7 @@ TEST_F(SpecsTest, AnExtensionSeesTheClaimsOfItsSpecification) {
   EXPECT_EQ(Check({Path("run.jsonl"), "--spec", Path("specs/CountSlow.tla")}).exit, 1);
   const VerbRun other = Check({Path("run.jsonl"), "--spec", Path("specs/Other.tla")});
   EXPECT_EQ(other.exit, 3) << other.out;
-  EXPECT_NE(other.out.find("sees none of the trace's events"), std::string::npos) << other.out;
+  EXPECT_THAT(other.out, Mentions("[no-event]")) << other.out;
 }
 
 // Without saying where they are: those beside the trace, and the shipped ones.

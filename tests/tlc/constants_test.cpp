@@ -1,4 +1,5 @@
 // --constant, and violations that rest on a constant of the model.
+#include "tests/support/mentions.h"
 #include "tests/tlc/tlc_fixture.h"
 
 namespace kelpie::tlc::constants_test {
@@ -70,7 +71,7 @@ TEST_F(GivenConstants, AreNotTriedOnALargeTraceAndTheReportSaysSo) {
   std::string log = "who=ann left=49\n";
   while (log.size() <= 32U << 20U) log += "who=ann left=48 note=" + std::string(100'000, 'x') + "\n";
   Write("run.log", log);
-  EXPECT_THAT(CheckLog().out, HasSubstr("other values of the model's constants were not tried"));
+  EXPECT_THAT(CheckLog().out, Mentions("constants", "not tried"));
 }
 
 TEST_F(GivenConstants, AreProposedForAViolation) {

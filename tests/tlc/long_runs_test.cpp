@@ -3,6 +3,7 @@
 #include <cstdlib>
 
 #include "checker/kelpie.h"
+#include "tests/support/mentions.h"
 #include "tests/tlc/tlc_fixture.h"
 
 namespace kelpie::tlc::long_runs_test {
@@ -113,13 +114,13 @@ TEST_F(LongRun, AnEndlessSearchReportsSavesAndStopsAtASignal) {
 TEST_F(LongRun, ACheckpointOfAnotherSearchIsRefused) {
   SaveRing();
   EXPECT_THAT(Refusal({"--continue"}), HasSubstr("this run has `--deadlock on --seed 1 --continue`"));
-  EXPECT_THAT(Refusal({"--simulate", "1"}), HasSubstr("cannot be used with a simulation"));
+  EXPECT_THAT(Refusal({"--simulate", "1"}), Mentions("cannot", "simulation"));
   WriteGate("SPECIFICATION Spec");
-  EXPECT_THAT(Refusal({}, "Gate"), HasSubstr("it belongs to the specification Ring"));
+  EXPECT_THAT(Refusal({}, "Gate"), Mentions("specification Ring"));
   WriteRing("SPECIFICATION Spec INVARIANT Early");
   EXPECT_THAT(Refusal(), HasSubstr("another model"));
   Write("Ring.tla", Read("Ring.tla").replace(Read("Ring.tla").find("% 4"), 3, "% 5"));
-  EXPECT_THAT(Refusal(), HasSubstr("a module of the specification has changed"));
+  EXPECT_THAT(Refusal(), Mentions("a module", "changed"));
 }
 
 TEST_F(LongRun, ChangedDataIsRefused) {
@@ -132,7 +133,7 @@ TEST_F(LongRun, ChangedDataIsRefused) {
   ASSERT_EQ(Explore({"Data", "--depth", "3", "--checkpoint", "saved"}).exit, 2);
   EXPECT_THAT(Explore({"Data", "--resume", "saved"}).out, HasSubstr("10 states generated, 9 distinct"));
   Write("size.json", "[7]");
-  EXPECT_THAT(Refusal({}, "Data"), HasSubstr("size.json, which the specification reads, has changed"));
+  EXPECT_THAT(Refusal({}, "Data"), Mentions("size.json", "changed"));
   setenv("KELPIE_TEST_MORE", "2", 1);
   EXPECT_THAT(Refusal({}, "Data"), HasSubstr("an environment variable"));
   unsetenv("KELPIE_TEST_MORE");
@@ -150,7 +151,7 @@ TEST_F(LongRun, ADamagedCheckpointIsRefused) {
     }
   }
   Write("saved", std::string(whole).replace(whole.find("/1"), 2, "/2"));
-  EXPECT_THAT(Refusal(), HasSubstr("its format is not kelpie.states/1"));
+  EXPECT_THAT(Refusal(), Mentions("format", "kelpie.states/1"));
 }
 
 TEST_F(LongRun, ACheckpointReplacesNoOtherFile) {

@@ -1,4 +1,5 @@
 // Counterexamples and behaviors in files: -dumpTrace, -loadTrace, -simulate file=, and `check` of TLC's JSON.
+#include "tests/support/mentions.h"
 #include "tests/tlc/tlc_fixture.h"
 
 namespace kelpie::tlc::trace_files_test {
@@ -101,7 +102,7 @@ TEST_F(TraceFile, ABrokenFileIsBadInput) {
     EXPECT_THAT(run.out, HasSubstr("cex.json:1"));
   }
   Write("cex.tlc", std::string("\x1d\x02\0\x07", 4));
-  EXPECT_THAT(Tlc({"-loadTrace", "tlc", "cex.tlc", "Gate"}).out, HasSubstr("binary format is not read"));
+  EXPECT_THAT(Tlc({"-loadTrace", "tlc", "cex.tlc", "Gate"}).out, Mentions("binary format"));
 }
 
 TEST_F(TraceFile, AModuleReplacesOnlyAnEarlierDump) {

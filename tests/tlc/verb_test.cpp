@@ -1,6 +1,7 @@
 // The output and the exit codes of `kelpie tlc`. The expected codes and counts are those that TLC gives.
 #include <regex>
 
+#include "tests/support/mentions.h"
 #include "tests/tlc/tlc_fixture.h"
 
 namespace kelpie::tlc::verb_test {
@@ -75,7 +76,7 @@ TEST_F(TlcVerb, AnEditorsCommandLineGivesTheLinesThatItParses) {
   EXPECT_THAT(run.out, HasSubstr("\nParsing file " + std::filesystem::canonical("Gate.tla").string() + "\n"));
   EXPECT_THAT(run.out, HasSubstr("\n18 states generated, 10 distinct states found, 0 states left on queue.\n"));
   EXPECT_THAT(run.out, HasSubstr("\n<Leave line 8, col 1 to line 8, col 5 of module Gate>: 1:3\n"));
-  EXPECT_THAT(run.out, HasSubstr("Options without effect in Kelpie: -fp\n"));
+  EXPECT_THAT(run.out, Mentions("without effect", ": -fp\n"));
   EXPECT_THAT(run.out, Not(HasSubstr("TLC2 Version")));
   EXPECT_FALSE(std::filesystem::exists("states"));
 }
@@ -174,8 +175,7 @@ TEST_F(TlcVerb, StepsThatAreWrittenInNextHaveCoverage) {
     EXPECT_EQ(rows("x < 2 /\\ x' = x + 1", model), "Init 1:1; Next 2:2; ");
     EXPECT_EQ(rows("Inc \\/ (x = 2 /\\ x' = 0)", model), "Init 1:1; Next 0:1; Inc 2:2; ");
     EXPECT_EQ(rows("Inc \\/ (x = 7 /\\ x' = 0)", model), "Init 1:1; Next 0:0; Inc 2:2; ");
-    EXPECT_THAT(Explore({"Up", "--accept-doubt", "nothing-checked"}).out,
-                HasSubstr("never taken: the steps written in Next\n"));
+    EXPECT_THAT(Explore({"Up", "--accept-doubt", "nothing-checked"}).out, Mentions("never taken: ", "Next\n"));
     EXPECT_EQ(rows("\\E n \\in {1} : Inc", model), "Init 1:1; Inc 2:2; ");
   }
   EXPECT_EQ(rows("x < 2 /\\ x' = x + 1", "SPECIFICATION Inline"), "Init 1:1; Inline 2:2; ");

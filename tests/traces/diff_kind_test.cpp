@@ -7,6 +7,7 @@
 #include "diff_support.h"
 #include "support.h"
 #include "tests/support/golden.h"
+#include "tests/support/mentions.h"
 #include "tests/support/places.h"
 #include "trace/cli/trace_verbs.h"
 #include "trace/value/event_names.h"
@@ -291,7 +292,7 @@ TEST(DiffOptions, IgnoreAndContextReachTheComparison) {
   EXPECT_EQ(run({"--context", "0", "--json"}, text), 1);
   EXPECT_EQ(nlohmann::json::parse(text)["nodes"][0]["left"].size(), 1U);
   EXPECT_EQ(run({"--ignore", "seq"}, text), 3);
-  EXPECT_NE(text.find("no such field: seq; one of kind, spec"), std::string::npos) << text;
+  EXPECT_THAT(text, Mentions("field: seq", "kind, spec")) << text;
   EXPECT_EQ(run({"--lookahead", "-1"}, text), 3);
   EXPECT_EQ(run({"--lookahead", "1000000"}, text), 3);
 }

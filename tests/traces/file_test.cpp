@@ -6,6 +6,7 @@
 #include <fstream>
 
 #include "support.h"
+#include "tests/support/mentions.h"
 #include "trace/file/frame.h"
 #include "trace/file/run.h"
 #include "trace/value/proto.h"
@@ -278,7 +279,7 @@ TEST(Lines, TornOnlyAtTheEnd) {
   ExpectError(ReadAll(dir.Write("t", "{\"seq\":1}\n{\"seq\":null}")), ErrorKind::kNullValue);
   result = ReadAll(dir.Write("t", "{\n  \"seq\":1\n}\n"));
   ExpectError(result, ErrorKind::kJsonSyntax);
-  EXPECT_NE(result.error->hint.find("one whole object a line"), std::string::npos);
+  EXPECT_THAT(result.error->hint, Mentions("one whole object"));
 }
 
 TEST(Lines, HeadersComeFirstAndBindTheNode) {

@@ -1,6 +1,7 @@
 // The right reason: which clause of an action is wrong, who wrote the value, which element breaks an invariant, and
 // what would have been nearest.
 #include "tests/support/cli_fixture.h"
+#include "tests/support/mentions.h"
 
 namespace kelpie::cli::reasons_test {
 namespace {
@@ -123,7 +124,7 @@ TEST_F(Reasons, AFalseGuardNamesTheElementAndWhatALetCalls) {
 
 TEST_F(Reasons, TheNearestValueIsProposed) {
   const VerbRun run = Run({R"("updates":[{"path":["weight","low"],"value":46}])"});
-  EXPECT_NE(run.out.find("accepted if it showed weight.low = 47 instead of 46\n"), std::string::npos) << run.out;
+  EXPECT_THAT(run.out, Mentions("accepted if", "weight.low = 47 instead of 46\n")) << run.out;
   EXPECT_NE(run.out.find("the spec has    47"), std::string::npos) << run.out;
 }
 

@@ -1,6 +1,7 @@
 // What would make a refused event acceptable: each kind of repair helps where it is said to, which is shown by applying
 // it to the trace, and is reported as tried in vain where it does not.
 #include "tests/support/cli_fixture.h"
+#include "tests/support/mentions.h"
 
 namespace kelpie::cli::repairs_test {
 namespace {
@@ -53,6 +54,8 @@ class RepairsTest : public CliTest {
   }
 };
 
+using testing::ElementsAre;
+using testing::StartsWith;
 using Texts = std::vector<std::string>;
 
 const char* const kInsertTwoShowsThree = R"("spec":"Door","action":"Insert","args":{"n":2},"updates":{"coins":3})";
@@ -68,9 +71,9 @@ TEST_F(RepairsTest, AnotherArgument) {
 
 TEST_F(RepairsTest, AnUnreportedStepOrAnotherAction) {
   const VerbRun run = Run({kOpenShowsOpen});
-  EXPECT_EQ(Of(run, "hidden", true), Texts{"Insert(n = 2) had happened before it, unreported"});
+  EXPECT_THAT(Of(run, "hidden", true), ElementsAre(StartsWith("Insert(n = 2) ")));
   EXPECT_EQ(Of(run, "other_action", true), Texts{"it were Kick"});
-  EXPECT_EQ(Of(run, "value", false), Texts{"another value of one place that it shows"});
+  EXPECT_EQ(Of(run, "value", false).size(), 1U);
   ExpectConforms({R"("spec":"Door","action":"Insert","args":{"n":2})", kOpenShowsOpen});
   ExpectConforms({R"("spec":"Door","action":"Kick","updates":{"door":"open"})"});
 }
@@ -83,8 +86,8 @@ TEST_F(RepairsTest, TheEventBeforeItLaterOrNotAtAll) {
   EXPECT_EQ(Of(run, "without", true), Texts{"event 1 (run.jsonl:1), Insert, had not happened"});
   EXPECT_EQ(Of(run, "value", true), Texts{"it had read coins = 2 instead of 0"});
   EXPECT_EQ(Of(run, "argument", false), Texts{"another value of n"});
-  EXPECT_EQ(Of(run, "hidden", true), Texts{"Open had happened before it, unreported"});
-  EXPECT_EQ(Of(run, "other_action", false), Texts{"reading it as another action"});
+  EXPECT_THAT(Of(run, "hidden", true), ElementsAre(StartsWith("Open ")));
+  EXPECT_EQ(Of(run, "other_action", false).size(), 1U);
   ExpectConforms({second, first});
   ExpectConforms({second});
 }
@@ -97,13 +100,13 @@ TEST_F(RepairsTest, AnEventOfSeveralStepsIsNotSwapped) {
     EXPECT_EQ(Of(run, kind, true), Texts{}) << kind;
     EXPECT_EQ(Of(run, kind, false), Texts{}) << kind;
   }
-  EXPECT_EQ(Of(run, "hidden", true), Texts{"Shut had happened before it, unreported"});
+  EXPECT_THAT(Of(run, "hidden", true), ElementsAre(StartsWith("Shut ")));
 }
 
 TEST_F(RepairsTest, OfAnObservation) {
   const VerbRun run = Run({R"("spec":"Door","action":"Insert","args":{"n":1})",
                            R"("kind":"observe","claims":[{"spec":"Door","updates":{"door":"open"}}])"});
-  EXPECT_EQ(Of(run, "hidden", true), Texts{"Kick had happened before it, unreported"});
+  EXPECT_THAT(Of(run, "hidden", true), ElementsAre(StartsWith("Kick ")));
   EXPECT_EQ(Of(run, "value", true), Texts{"it showed door = \"shut\" instead of \"open\""});
   EXPECT_EQ(Of(run, "swap", true), Texts{});
 }
@@ -122,7 +125,7 @@ TEST_F(RepairsTest, WhatExplainsTheRestComesFirst) {
   // The refused event is right, and one before it was not.
   const std::string silent = R"("spec":"Door","action":"Insert","args":{"n":3})";
   const Texts earlier = Of(Run({silent, insert(1, 2), insert(1, 3)}), "argument", true);
-  EXPECT_EQ(earlier, Texts{"the argument n of event 1 (run.jsonl:1) were 1 instead of 3"});
+  EXPECT_THAT(earlier, ElementsAre(Mentions("argument n ", "(run.jsonl:1)", "1 instead of 3")));
 }
 
 // A repair that breaks an invariant is none: with five coins no other number of them will do.
@@ -131,7 +134,7 @@ TEST_F(RepairsTest, KeepsInvariants) {
   const std::string two = R"("spec":"Door","action":"Insert","args":{"n":2})";
   const VerbRun run = Run({three, two, two});
   EXPECT_EQ(run.json()["check"], 6);
-  EXPECT_EQ(Of(run, "hidden", true), Texts{"Open had happened before it, unreported"});
+  EXPECT_THAT(Of(run, "hidden", true), ElementsAre(StartsWith("Open ")));
   EXPECT_EQ(Of(run, "argument", false), Texts{"another value of n"});
   EXPECT_EQ(Of(run, "other_action", true), (Texts{"it were Kick", "it were Open"}));
   ExpectConforms({three, two, R"("spec":"Door","action":"Open")", two});

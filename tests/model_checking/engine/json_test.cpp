@@ -4,6 +4,7 @@
 #include <gtest/gtest.h>
 
 #include "checker/value/value_order.h"
+#include "tests/support/mentions.h"
 
 namespace kelpie::eval::json_test {
 namespace {
@@ -98,8 +99,7 @@ TEST(Json, WhatIsNoJson) {
 
 TEST(Json, LimitsAreNamed) {
   EXPECT_TRUE(One("[[[]]]", {.depth_max = 3}).value);
-  EXPECT_EQ(One("[[[[]]]]", {.depth_max = 3}).text(),
-            "1:4: more than 3 arrays and objects inside each other (--max-depth)");
+  EXPECT_THAT(One("[[[[]]]]", {.depth_max = 3}).text(), Mentions("1:4: ", " 3 ", "--max-depth"));
   EXPECT_TRUE(One("[1,2,3]", {.size_max = 3}).value);
   EXPECT_NE(One("[1,2,3,4]", {.size_max = 3}).text().find("more than 3 elements (--max-set)"), std::string::npos);
   EXPECT_NE(One(R"({"a":1,"b":2})", {.size_max = 1}).text().find("(--max-set)"), std::string::npos);

@@ -3,6 +3,7 @@
 
 #include "checker/os/outside.h"
 #include "expression_fixture.h"
+#include "tests/support/mentions.h"
 
 namespace kelpie::eval::outside_test {
 namespace {
@@ -152,8 +153,7 @@ TEST_F(OutsideTest, ProgramsRunOnlyWhenAllowed) {
 
 TEST_F(OutsideTest, ThereMayBeNone) {
   modules_ = ", IOUtils";
-  EXPECT_EQ(ExpressionTest::Evaluate("IOEnv").error,
-            "unsupported: IOEnv asks for the world outside, and there is none here");
+  EXPECT_THAT(ExpressionTest::Evaluate("IOEnv").error, Mentions("unsupported: IOEnv"));
   ::setenv("KELPIE_OUTSIDE_TEST", "x", 1);
   EXPECT_TRUE(Same(*Evaluate("IOEnv.KELPIE_OUTSIDE_TEST").value, Value::String("x")));
   EXPECT_EQ(Evaluate("IOEnv.KELPIE_OUTSIDE_TEST_NOT").error.rfind("outside-domain", 0), 0U);

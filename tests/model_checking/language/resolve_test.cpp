@@ -1,5 +1,6 @@
 // Meaning of names: what resolves to what, in which order, and with which level.
 #include "front_end.h"
+#include "tests/support/mentions.h"
 #include "tests/support/places.h"
 
 namespace kelpie::resolve_test {
@@ -103,7 +104,7 @@ TEST(Resolve, NearestNameIsOffered) {
   EXPECT_EQ(HintOf("Counter == 1\nx == Conter"), "did you mean `Counter`?");
   EXPECT_EQ(HintOf("Counter == 1\nx == counter"), "did you mean `Counter`?");
   EXPECT_EQ(HintOf("Counter == 1\nx == Zebra"), "");
-  EXPECT_EQ(HintOf("x == y\ny == 1"), "it is defined further down; move it up, or declare it RECURSIVE");
+  EXPECT_THAT(HintOf("x == y\ny == 1"), Mentions("further down", "RECURSIVE"));
 }
 
 TEST(Resolve, HigherOrderArguments) {

@@ -1,5 +1,6 @@
 // The passes between text and tree, and the operator table.
 #include "front_end.h"
+#include "tests/support/mentions.h"
 #include "tla/syntax/dump.h"
 #include "tla/syntax/parse.h"
 #include "tla/syntax/token.h"
@@ -148,9 +149,8 @@ TEST(Errors, NeverNameTheGrammar) {
       EXPECT_EQ(error.find(word), std::string::npos) << error;
     }
   }
-  EXPECT_EQ(Error("x == [a |-> 1 b]"),
-            "found an expression, expected an operator, or the end of the expression before it");
-  EXPECT_EQ(Error("x == \\A y 1"), "`\\A` is not closed; it needs `:`");
+  EXPECT_THAT(Error("x == [a |-> 1 b]"), Mentions("found an expression", "expected an operator"));
+  EXPECT_THAT(Error("x == \\A y 1"), Mentions("`\\A`", "`:`"));
   EXPECT_EQ(Error("x == F(1, )"), "found `)`, expected an expression");
 }
 

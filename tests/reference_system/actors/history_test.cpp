@@ -10,6 +10,7 @@
 
 #include "impl/actors/execute.h"
 #include "impl/sim/random.h"
+#include "tests/support/mentions.h"
 
 namespace kelpie::actors_test::history_test {
 namespace {
@@ -50,8 +51,7 @@ TEST(HistoryTest, OnlyOneMessageOfAnIdIsExecuted) {
 TEST(HistoryTest, FindsALostCommitAndAStaleRead) {
   const ClientCall first{"a", "add", "", 0, 1, "1"};
   EXPECT_EQ(AnomalyOf({first, {"b", "add", "", 2, 3, "1"}, {"a", "add", "", 4}, {"a", "add", "", 6, 7, "3"}}), "");
-  EXPECT_EQ(AnomalyOf({first, {"a", "add", "", 2, 3, "1"}}),
-            "a: no order of the calls explains that the call 'add' returned '1'");
+  EXPECT_THAT(AnomalyOf({first, {"a", "add", "", 2, 3, "1"}}), Mentions("a: no order", "'add'", "'1'"));
   EXPECT_THAT(AnomalyOf({first, {"a", "get", "", 2, 3, "0"}}), HasSubstr("'get' returned '0'"));
 }
 

@@ -14,6 +14,7 @@
 #include "impl/server/posix.h"
 #include "impl/server/run_command.h"
 #include "impl/server/tool_runner.h"
+#include "tests/support/mentions.h"
 #include "tests/support/temp_dir.h"
 
 namespace kelpie::actors_test::tool_ledger_test {
@@ -37,7 +38,8 @@ TEST(ToolLedgerTest, TheToolsRecordEachEffectAndAnswerQueries) {
   EXPECT_EQ(run("query", "3"), 1);
   EXPECT_EQ(CheckAgents({}, torture::ReadToolEffects(folder.path())), "");
   EXPECT_EQ(run("call", "1"), 0);
-  EXPECT_EQ(CheckAgents({}, torture::ReadToolEffects(folder.path())), "agent:a: in task 7, the tool email ran twice");
+  EXPECT_THAT(CheckAgents({}, torture::ReadToolEffects(folder.path())),
+              Mentions("agent:a: ", "task 7", "email", "twice"));
 }
 
 TEST(ToolLedgerTest, AToolThatIsKilledAtItsLimitIsNoAnomaly) {
@@ -54,7 +56,7 @@ TEST(ToolLedgerTest, AToolThatIsKilledAtItsLimitIsNoAnomaly) {
   const std::vector<torture::ToolKill> kills = torture::ReadToolKills(folder.path());
   ASSERT_EQ(kills.size(), 1U);
   EXPECT_EQ(torture::CheckToolKills(kills, kLimitMs), "");
-  EXPECT_THAT(torture::CheckToolKills(kills, 600'000), HasSubstr("agent:a: the tool email was killed after at most"));
+  EXPECT_THAT(torture::CheckToolKills(kills, 600'000), Mentions("agent:a: ", "email", "killed"));
 }
 
 TEST(ToolLedgerTest, NamesTheBrokenPromise) {

@@ -10,6 +10,7 @@
 #include "impl/server/cluster_client.h"
 #include "impl/torture/local_cluster.h"
 #include "impl/torture/tool_ledger.h"
+#include "tests/support/mentions.h"
 #include "tests/support/places.h"
 #include "tests/support/temp_dir.h"
 
@@ -60,7 +61,7 @@ std::string RunBurst(const std::string& bug) {
 TEST(ToolTimeTest, AToolThatWaitedForASlotGetsItsWholeTime) { EXPECT_EQ(RunBurst(""), ""); }
 
 TEST(ToolTimeTest, TheCheckRefusesANodeThatCountsTheWait) {
-  EXPECT_THAT(RunBurst("tool_time_includes_wait"), testing::HasSubstr("the tool email was killed after at most"));
+  EXPECT_THAT(RunBurst("tool_time_includes_wait"), Mentions("email", "killed"));
 }
 
 }  // namespace

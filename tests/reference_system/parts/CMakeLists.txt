@@ -75,7 +75,7 @@ kelpie_test(impl_store_cluster_test
   SOURCES store_cluster_test.cpp
   DEPENDS impl/cluster trace/value
   LINKS kelpie_test_complaints)
-kelpie_test(impl_wal_verb_test SOURCES wal_verb_test.cpp DEPENDS impl/main impl/wal)
+kelpie_test(impl_wal_verb_test SOURCES wal_verb_test.cpp DEPENDS impl/main impl/wal LINKS kelpie_test_golden)
 
 # The real node. Its tests start their own servers, on free ports of the loopback interface.
 kelpie_test(impl_wire_test SOURCES wire_test.cpp projector_test.cpp DEPENDS impl/main impl/cluster impl/wire)

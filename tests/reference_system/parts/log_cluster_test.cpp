@@ -12,6 +12,7 @@
 
 #include "tests/reference_system/parts/complaints/complaints.h"
 #include "tests/reference_system/parts/event_digest.h"
+#include "tests/support/mentions.h"
 
 namespace kelpie::impl_test::log_cluster_test {
 namespace {
@@ -87,7 +88,7 @@ TEST(LogClusterTest, ANodeWithADamagedLogSaysSoAndGoesOutOfService) {
   ASSERT_FALSE(cluster.out_of_service().empty());
   for (const std::string& why : cluster.out_of_service()) {
     EXPECT_TRUE(damaged.contains(why.substr(0, why.find(':')))) << why;
-    EXPECT_NE(why.find(".wal: has format 18, known is 2; use the program that wrote it"), std::string::npos) << why;
+    EXPECT_THAT(why, Mentions(".wal: ", "format 18", "is 2")) << why;
   }
   EXPECT_LE(cluster.out_of_service().size(), summary.faults.restarts);
   const std::size_t said = cluster.out_of_service().size();

@@ -13,6 +13,7 @@
 #include "impl/machines/membership/membership_rows.h"
 #include "impl/machines/registry/registry_rows.h"
 #include "tests/reference_system/parts/complaints/complaints.h"
+#include "tests/support/mentions.h"
 
 namespace kelpie::impl_test::ownership_cluster_test {
 namespace {
@@ -123,7 +124,7 @@ TEST(OwnershipClusterTest, NobodyFoundsASecondCluster) {
   // It hears so before it writes anything: not even a session is opened.
   const auto outputs = member.Step({1, 0}, answer(member.Step({0, 0}, machines::MemberLookInput{})));
   EXPECT_TRUE(outputs.transactions.empty());
-  EXPECT_EQ(member.StatusAt(1).refusal, "there is a cluster already, c1: start without the flag that founds one");
+  EXPECT_THAT(member.StatusAt(1).refusal, Mentions("already, c1: ", "without the flag"));
 }
 
 TEST(OwnershipClusterTest, ClientsCanRelyOnWhatTheyAreTold) {

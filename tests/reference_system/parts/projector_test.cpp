@@ -17,6 +17,7 @@
 
 #include "impl/main/run_directory.h"
 #include "impl/main/system.h"
+#include "tests/support/mentions.h"
 #include "tests/support/places.h"
 #include "tests/support/seeds.h"
 #include "tests/support/temp_dir.h"
@@ -189,14 +190,14 @@ TEST(ProjectorTest, IncompleteOrMixedRecordsAreAnError) {
   const Files files = RecordsOf(options);
   EXPECT_EQ(ErrorOf(files), "");
   EXPECT_EQ(ErrorOf({}), "there are no records");
-  EXPECT_THAT(ErrorOf({files.begin() + 1, files.end()}), HasSubstr("the store's records lack commit"));
+  EXPECT_THAT(ErrorOf({files.begin() + 1, files.end()}), Mentions("records lack commit"));
 
   Files altered = files;
   altered.erase(altered.begin() + 1);
-  EXPECT_THAT(ErrorOf(altered), HasSubstr("no process recorded the request n1."));
+  EXPECT_THAT(ErrorOf(altered), Mentions("no process", "request n1."));
   altered = files;
   altered[0].bytes.resize(altered[0].bytes.size() / 2);
-  EXPECT_THAT(ErrorOf(altered), HasSubstr("the store's records lack commit"));
+  EXPECT_THAT(ErrorOf(altered), Mentions("records lack commit"));
   altered = files;
   altered.push_back(files[0]);
   EXPECT_THAT(ErrorOf(altered), HasSubstr("commit 1 follows commit 1"));
@@ -213,7 +214,7 @@ TEST(ProjectorTest, IncompleteOrMixedRecordsAreAnError) {
   start.rho_per_thousand = options.lease.rho_per_thousand / 2;
   altered[1].bytes.clear();
   wire::AppendRecord({0, start}, altered[1].bytes);
-  EXPECT_THAT(ErrorOf(altered), HasSubstr("was written on another machine"));
+  EXPECT_THAT(ErrorOf(altered), Mentions("another machine"));
 }
 
 }  // namespace

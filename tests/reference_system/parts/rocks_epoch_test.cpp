@@ -6,6 +6,7 @@
 
 #include "impl/rocks/rocks_store.h"
 #include "tests/reference_system/parts/lossy_files.h"
+#include "tests/support/mentions.h"
 #include "tests/support/temp_dir.h"
 
 namespace kelpie::impl_test::rocks_epoch_test {
@@ -67,8 +68,7 @@ TEST_F(RocksEpochTest, NoVersionComesTwiceAfterARestore) {
 
 TEST_F(RocksEpochTest, ABackupIsNoStoreUntilAnEpochIsNamed) {
   { ASSERT_EQ(Open({.path = path_, .epoch = 4})->Backup(backup_), ""); }
-  EXPECT_NE(RocksStore::Open({.path = backup_}).error.find("is a backup; to restore it, name an epoch"),
-            std::string::npos);
+  EXPECT_THAT(RocksStore::Open({.path = backup_}).error, Mentions("is a backup", "epoch"));
   EXPECT_NE(RocksStore::Open({.path = backup_, .epoch = 4}).error.find("at least 5 is needed"), std::string::npos);
   EXPECT_NE(RocksStore::Open({.path = backup_, .epoch = store::kEpochMax + 1}).error.find("has no epoch above"),
             std::string::npos);

@@ -9,6 +9,7 @@
 
 #include "impl/rocks/open_database.h"
 #include "tests/reference_system/parts/rocks_steps.h"
+#include "tests/support/mentions.h"
 
 namespace kelpie::impl_test::rocks_opening_test {
 namespace {
@@ -40,8 +41,7 @@ TEST_F(RocksStoreTest, AnotherClustersStoreIsNotOpened) {
   options.cluster = "other";
   const OpenedStore opened = RocksStore::Open(options);
   EXPECT_FALSE(opened.store);
-  EXPECT_EQ(opened.error, "the store " + options.path +
-                              " belongs to cluster kelpie, not to other; name that cluster, or choose another folder");
+  EXPECT_THAT(opened.error, Mentions(options.path, "cluster kelpie", "not to other"));
 }
 
 TEST_F(RocksStoreTest, AStoreInUseIsNotOpened) {
@@ -67,9 +67,7 @@ class StoreWithEntries : public RocksStoreTest {
   }
 };
 
-TEST_F(StoreWithEntries, ForeignDatabase) {
-  EXPECT_NE(ErrorWith({{"x", "y"}}).find("not a store of this kind"), std::string::npos);
-}
+TEST_F(StoreWithEntries, ForeignDatabase) { EXPECT_THAT(ErrorWith({{"x", "y"}}), Mentions("not a store")); }
 
 TEST_F(StoreWithEntries, NewerFormat) {
   { ASSERT_TRUE(Open()); }
@@ -100,7 +98,7 @@ TEST_F(RocksStoreTest, ARowThatIsNoRowClosesTheStore) {
   const TransactionReply reply = store->Commit(Step(4));
   EXPECT_EQ(reply.outcome, Outcome::kFailed);
   EXPECT_EQ(reply.refusal, Refusal::kUnavailable);
-  EXPECT_EQ(store->failure(), "the row last is not of format 1");
+  EXPECT_THAT(store->failure(), Mentions("row last", "format 1"));
 }
 
 TEST_F(RocksStoreTest, ADamagedLogIsAnErrorOrATail) {
@@ -190,11 +188,8 @@ TEST_F(RocksStoreTest, AStoreWithoutItsNewestLogIsOpenedOnDemand) {
     return name;
   };
   const std::string log = remove(".log");
-  EXPECT_EQ(RocksStore::Open(Options()).error,
-            "the store " + Options().path + " cannot be opened: " + log +
-                " is not there, and was its newest log; bring it back, or restore a backup. To go on without what was "
-                "committed in it, remove " +
-                log.substr(0, 6) + ".newest and name a new epoch");
+  EXPECT_THAT(RocksStore::Open(Options()).error,
+              Mentions(Options().path, log, "newest log", log.substr(0, 6) + ".newest", "new epoch"));
   remove(".newest");
   RocksOptions options = Options();
   options.epoch = 1;

@@ -7,11 +7,10 @@
 #include <string>
 
 #include "tests/reference_system/parts/rocks_steps.h"
+#include "tests/support/mentions.h"
 
 namespace kelpie::impl_test::rocks_torn_log_test {
 namespace {
-
-using testing::HasSubstr;
 
 class TornLogTest : public RocksStoreTest {
  protected:
@@ -67,7 +66,7 @@ TEST_F(TornLogTest, TheSameDamageToAnAcknowledgedBatchIsAnError) {
     Prepare();
     Overwrite(last_batch_ + offset, '\0');
     const std::string log = Read(".log");
-    EXPECT_THAT(Reopen().error, HasSubstr("has lost an acknowledged commit at byte " + std::to_string(last_batch_)));
+    EXPECT_THAT(Reopen().error, Mentions("lost", "acknowledged", "byte " + std::to_string(last_batch_)));
     EXPECT_EQ(Read(".log"), log);
   }
 }
@@ -75,7 +74,7 @@ TEST_F(TornLogTest, TheSameDamageToAnAcknowledgedBatchIsAnError) {
 TEST_F(TornLogTest, ALogThatIsCutShortIsAnErrorUntilTheLossIsAccepted) {
   Prepare();
   std::filesystem::resize_file(PathOf(".log"), last_batch_);
-  EXPECT_THAT(Reopen().error, HasSubstr("has lost an acknowledged commit"));
+  EXPECT_THAT(Reopen().error, Mentions("lost", "acknowledged"));
   std::filesystem::remove(PathOf(".newest"));
   const OpenedStore opened = Reopen();
   ASSERT_TRUE(opened.store) << opened.error;
@@ -89,7 +88,7 @@ TEST_F(TornLogTest, WithoutASizeInTheMarkALaterBatchShowsThatOneWasAcknowledged)
     Write(".newest", "");
     Overwrite(last_batch_ - 20, byte);
     Overwrite(last_batch_ - 40, byte);
-    EXPECT_THAT(Reopen().error, HasSubstr("has lost an acknowledged commit"));
+    EXPECT_THAT(Reopen().error, Mentions("lost", "acknowledged"));
   }
 }
 

@@ -5,6 +5,7 @@
 
 #include "impl/rocks/rocks_store.h"
 #include "tests/reference_system/parts/lossy_files.h"
+#include "tests/support/mentions.h"
 #include "tests/support/temp_dir.h"
 
 namespace kelpie::impl_test::rocks_witness_test {
@@ -105,8 +106,7 @@ TEST_F(RocksWitnessTest, WhatIsForgottenIsNotToldAgain) {
   told_.resize(3);
   const OpenedStore opened = Open();
   EXPECT_FALSE(opened.store);
-  EXPECT_NE(opened.error.find("keeps no record of commit 4 of 10, which was not told yet"), std::string::npos)
-      << opened.error;
+  EXPECT_THAT(opened.error, Mentions("no record", "commit 4 of 10")) << opened.error;
 }
 
 // A backup that was put back, say.

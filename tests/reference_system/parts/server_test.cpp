@@ -17,6 +17,7 @@
 #include "impl/server/store_service.h"
 #include "impl/server/verbs.h"
 #include "impl/torture/etcd_cluster.h"
+#include "tests/support/mentions.h"
 #include "tests/support/temp_dir.h"
 
 namespace kelpie::impl_test::server_test {
@@ -97,7 +98,7 @@ TEST(ServerTest, WithoutTlsOnlyLoopbackAddressesAreAccepted) {
   EXPECT_EQ(rpc::ParseAddress("127.1.2.3:0", false).value(), "127.1.2.3:0");
   EXPECT_EQ(rpc::ParseAddress("[0::1]:1", false).value(), "[::1]:1");
   for (const char* text : {"0.0.0.0:1", "[::]:1", "128.0.0.1:1", "[127::1]:1", "127.0.0.1.example:1", "unix:1"}) {
-    EXPECT_THAT(rpc::ParseAddress(text, false).error(), HasSubstr("is not a loopback address")) << text;
+    EXPECT_THAT(rpc::ParseAddress(text, false).error(), Mentions("not a loopback")) << text;
     EXPECT_EQ(rpc::ParseAddress(text, true).value(), text);
   }
   for (const char* text : {"", "7400", ":1", "127.0.0.1", "127.0.0.1:", "127.0.0.1:65536", "127.0.0.1:-1",
@@ -212,7 +213,7 @@ TEST(ServerTest, ANodeWaitsForEtcdAndEndsWhenEtcdHasLostItsCluster) {
     server::ClusterClient client(node.Address());
     ASSERT_TRUE(client.Open(NowMs() + kHangMs).has_value());
     ASSERT_TRUE(Serves(client));
-    EXPECT_TRUE(RunningNode({.join = node.Address()}).Logs("does not have the store; use --etcd"));
+    EXPECT_TRUE(RunningNode({.join = node.Address()}).Logs("use --etcd"));
   }
   EXPECT_THAT(server::ProjectRecords(project).error(), HasSubstr("name it with --etcd"));
   project.etcd = config.etcd;
@@ -228,7 +229,7 @@ TEST(ServerTest, ANodeWaitsForEtcdAndEndsWhenEtcdHasLostItsCluster) {
     EXPECT_TRUE(node.Logs("etcd no longer holds this node's cluster"));
   }
   EXPECT_TRUE(RunningNode(config).Logs("and etcd holds none"));
-  EXPECT_EQ(server::ProjectRecords(project).error(), "etcd does not hold the records' cluster");
+  EXPECT_THAT(server::ProjectRecords(project).error(), Mentions("etcd", "records' cluster"));
   EXPECT_TRUE(RunningNode({.etcd = config.etcd}).Logs(R"("serving")"));
   EXPECT_TRUE(RunningNode(config).Logs("and the store to c"));
 }

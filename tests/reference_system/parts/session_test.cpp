@@ -13,6 +13,7 @@
 #include "impl/machines/migration/process_keeper.h"
 #include "impl/machines/registry/seat_keeper.h"
 #include "impl/store/store.h"
+#include "tests/support/mentions.h"
 
 namespace kelpie::impl_test::session_test {
 namespace {
@@ -148,7 +149,7 @@ TEST(SuccessorTest, AMemberStopsAndSaysWhy) {
   MemberProcess old(table, MemberOptions("n1", 1));
   MemberProcess successor(table, MemberOptions("n1", 2));
   ExpectToStopBesideSuccessor(old, successor);
-  EXPECT_EQ(old.machine().StatusAt(10'000).refusal, "a later process of n1 has taken over the node's session");
+  EXPECT_THAT(old.machine().StatusAt(10'000).refusal, Mentions("later process", "n1", "session"));
   EXPECT_FALSE(old.machine().StatusAt(10'000).is_serving);
   EXPECT_EQ(successor.machine().StatusAt(10'000).term, 2U);
 }

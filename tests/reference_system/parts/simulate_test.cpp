@@ -10,6 +10,7 @@
 
 #include "impl/machines/bugs.h"
 #include "impl/main/simulate_verb.h"
+#include "tests/support/mentions.h"
 #include "tests/support/places.h"
 #include "trace/file/run.h"
 #include "trace/file/trace_reader.h"
@@ -137,7 +138,7 @@ TEST_F(SimulateTest, ABugNamesItsSystem) {
   EXPECT_NE(result.out.find("\"system\":\"log\",\"clients\":2"), std::string::npos) << result.out;
   const Result other = Simulate({"--bug", "ack_before_sync", "--system", "lease", "--out", In("other")});
   EXPECT_EQ(other.exit, 3);
-  EXPECT_NE(other.err.find("is one of the system log; leave --system out"), std::string::npos) << other.err;
+  EXPECT_THAT(other.err, Mentions("system log", "--system")) << other.err;
 }
 
 // A fault has its name whatever else happens, so a run can be had again with some of them.
@@ -165,7 +166,7 @@ TEST_F(SimulateTest, FaultsCanBeKeptByName) {
   EXPECT_NE(simulate("none", {"--keep-faults", "none", "--details"}).out.find("\"faults\":[]"), std::string::npos);
   const Result unknown = simulate("unknown", {"--keep-faults", "crash:n9:1"});
   EXPECT_EQ(unknown.exit, 3);
-  EXPECT_NE(unknown.err.find("the fault crash:n9:1 does not happen in this run"), std::string::npos) << unknown.err;
+  EXPECT_THAT(unknown.err, Mentions("crash:n9:1", "not happen")) << unknown.err;
   EXPECT_FALSE(fs::exists(In("unknown")) || fs::exists(In("unknown.partial")));
 }
 
@@ -177,7 +178,7 @@ TEST_F(SimulateTest, AComparisonCanBeLeftOut) {
   EXPECT_NE(run.out.find("\"write:token\","), std::string::npos);
   const Result unknown = Simulate({"--steps", "600", "--without", "write:weather", "--out", In("unknown")});
   EXPECT_EQ(unknown.exit, 3);
-  EXPECT_NE(unknown.err.find("no transaction of this run compares write:weather"), std::string::npos) << unknown.err;
+  EXPECT_THAT(unknown.err, Mentions("no transaction", "write:weather")) << unknown.err;
 }
 
 TEST_F(SimulateTest, AnOptionChangesTheTraceOrIsReported) {

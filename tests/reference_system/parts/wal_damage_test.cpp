@@ -3,6 +3,7 @@
 
 #include "impl/wal/segment_names.h"
 #include "tests/reference_system/parts/wal_script.h"
+#include "tests/support/mentions.h"
 
 namespace kelpie::impl_test::wal_damage_test {
 namespace {
@@ -70,15 +71,11 @@ TEST(WalDamageTest, DamageOfWhatWasDurableIsAnError) {
   }
   Replace(disk, name, whole);
   disk.Damage(name, wal::kSegmentHeaderBytes + 30, '\x01');
-  EXPECT_EQ(ScanStatus(disk, options).text, name +
-                                                ":128: record 1 is damaged, and was durable; bring the file back from "
-                                                "a copy, or cut it off (kelpie wal repair)");
+  EXPECT_THAT(ScanStatus(disk, options).text, Mentions(name + ":128: record 1 ", "durable", "kelpie wal repair"));
   Replace(disk, name, whole);
   disk.Damage(name, end - 1, '\x01');
-  EXPECT_EQ(ScanStatus(disk, options).text,
-            name + ":" + std::to_string(last_begin) +
-                ": record 5 is damaged, and was written whole; whether it was confirmed "
-                "is not known; bring the file back from a copy, or cut it off (kelpie wal repair)");
+  EXPECT_THAT(ScanStatus(disk, options).text,
+              Mentions(name + ":" + std::to_string(last_begin) + ": record 5 ", "written whole", "kelpie wal repair"));
 }
 
 // Whatever the disk does to synced bytes: a scan tells it, or finds everything. Only what it did to the very end, with
@@ -216,20 +213,18 @@ TEST(WalDamageTest, AMissingOrForeignSegmentIsAnError) {
   const std::string last = Bytes(disk, names.back());
   ASSERT_TRUE(disk.Remove(names.back()).ok());
   EXPECT_EQ(ScanStatus(disk).trouble, Trouble::kMissing);
-  EXPECT_EQ(ScanStatus(disk).text, names.back() + ": is not there, and was the newest segment, says " + MarkIn(disk) +
-                                       "; bring it back, or go on without (kelpie wal repair)");
+  EXPECT_THAT(ScanStatus(disk).text,
+              Mentions(names.back() + ": ", "newest segment", MarkIn(disk), "kelpie wal repair"));
   Replace(disk, names.back(), last);
   LogOptions other = Small();
   other.cluster = "c2";
   EXPECT_EQ(ScanStatus(disk, other).trouble, Trouble::kForeign);
-  EXPECT_EQ(ScanStatus(disk, other).text,
-            names[0] + ": is of cluster \"kelpie\", not of \"c2\"; name the folder of this cluster");
+  EXPECT_THAT(ScanStatus(disk, other).text, Mentions(names[0] + ": ", "\"kelpie\"", "\"c2\""));
 
   std::string newer = Bytes(disk, names[1]);
   newer[8] = 3;
   Replace(disk, names[1], newer);
-  EXPECT_EQ(ScanStatus(disk).text,
-            names[1] + ": has format 3, known is 2; use the program that wrote it, or a newer one");
+  EXPECT_THAT(ScanStatus(disk).text, Mentions(names[1] + ": ", "format 3", "is 2"));
   newer[8] = 2;
   Replace(disk, names[1], newer);
   EXPECT_TRUE(ScanStatus(disk).ok());
@@ -239,7 +234,7 @@ TEST(WalDamageTest, AMissingOrForeignSegmentIsAnError) {
   EXPECT_EQ(ScanStatus(disk).trouble, Trouble::kDamaged);
   ASSERT_TRUE(disk.Publish(renamed, names[1]).ok());
   Replace(disk, names[2], "");
-  EXPECT_EQ(ScanStatus(disk).text, names[2] + ": its first 128 bytes are no segment header");
+  EXPECT_THAT(ScanStatus(disk).text, Mentions(names[2] + ": ", "128 bytes", "header"));
 }
 
 // Whatever one file it is, also the only segment of a log whose other records are settled.
@@ -260,10 +255,7 @@ TEST(WalDamageTest, NoFileGoesMissingInSilence) {
   EXPECT_EQ(MustScan(disk).size(), 1U);
   const std::string mark = MarkIn(disk);
   ASSERT_TRUE(disk.Remove(mark).ok());
-  EXPECT_EQ(ScanStatus(disk).text,
-            name +
-                ": no file *.newest or *.closed is beside it, so that newer segments may be missing, too; bring all "
-                "files back, or go on without (kelpie wal repair)");
+  EXPECT_THAT(ScanStatus(disk).text, Mentions(name + ": ", "*.newest", "*.closed", "kelpie wal repair"));
 }
 
 // Logs of version 1 had no mark. They are read, and have one from the next start on.

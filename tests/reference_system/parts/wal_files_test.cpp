@@ -1,6 +1,8 @@
 // The log in files of the system, and for many threads.
 #include <gtest/gtest.h>
 
+#include <cerrno>
+#include <cstring>
 #include <set>
 #include <string>
 #include <thread>
@@ -9,6 +11,7 @@
 #include "impl/sim/disk.h"
 #include "impl/wal/group_log.h"
 #include "impl/wal/posix_folder.h"
+#include "tests/support/mentions.h"
 #include "tests/support/temp_dir.h"
 
 namespace kelpie::impl_test::wal_files_test {
@@ -102,20 +105,22 @@ TEST(WalFilesTest, OneProcessAtATime) {
   ASSERT_NE(first.folder, nullptr) << first.error;
   const wal::OpenedFolder second = wal::OpenFolder(dir.File("wal"));
   EXPECT_EQ(second.folder, nullptr);
-  EXPECT_EQ(second.error, dir.File("wal") + ": another process has this log open; stop it first");
+  EXPECT_THAT(second.error, Mentions(dir.File("wal") + ": ", "another process"));
 }
 
 TEST(WalFilesTest, RefusalsOfTheSystemNameTheFile) {
   const test::TempDir dir;
-  EXPECT_EQ(wal::OpenFolder(dir.File("no/wal")).error, dir.File("no/wal") + ": cannot make: No such file or directory");
+  EXPECT_THAT(wal::OpenFolder(dir.File("no/wal")).error,
+              Mentions(dir.File("no/wal") + ": cannot make", std::strerror(ENOENT)));
   dir.Write("file", "x");
-  EXPECT_EQ(wal::OpenFolder(dir.File("file")).error, dir.File("file") + ": cannot open: Not a directory");
+  EXPECT_THAT(wal::OpenFolder(dir.File("file")).error,
+              Mentions(dir.File("file") + ": cannot open", std::strerror(ENOTDIR)));
   const wal::OpenedFolder opened = wal::OpenFolder(dir.File("wal"));
   ASSERT_NE(opened.folder, nullptr) << opened.error;
   std::string bytes;
   const env::FileStatus read = opened.folder->Read("none", bytes);
   EXPECT_EQ(read.trouble, env::FileTrouble::kMissing);
-  EXPECT_EQ(read.text, dir.File("wal/none") + ": cannot read: No such file or directory");
+  EXPECT_THAT(read.text, Mentions(dir.File("wal/none") + ": cannot read", std::strerror(ENOENT)));
   EXPECT_EQ(opened.folder->Publish("none", "some").trouble, env::FileTrouble::kMissing);
   EXPECT_EQ(opened.folder->Remove("none").trouble, env::FileTrouble::kMissing);
   std::unique_ptr<env::File> file;

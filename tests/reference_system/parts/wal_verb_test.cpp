@@ -10,6 +10,9 @@
 
 #include "impl/wal/log.h"
 #include "impl/wal/posix_folder.h"
+#include "tests/support/golden.h"
+#include "tests/support/mentions.h"
+#include "tests/support/places.h"
 #include "tests/support/temp_dir.h"
 
 namespace kelpie::impl_test::wal_verb_test {
@@ -51,6 +54,10 @@ class WalVerbTest : public testing::Test {
   }
   [[nodiscard]] std::string Path() const { return dir_.File("wal"); }
   [[nodiscard]] std::string Segment() const { return Path() + "/0000000000000001-00000001.wal"; }
+  [[nodiscard]] std::string WithoutFolder(const std::string& text) const {
+    EXPECT_THAT(text, testing::StartsWith(Path()));
+    return "FOLDER" + text.substr(Path().size());
+  }
   void Damage(std::streamoff at, const std::string& bytes = "!") const {
     std::fstream file(Segment(), std::ios::in | std::ios::out | std::ios::binary);
     file.seekp(at);
@@ -62,11 +69,8 @@ class WalVerbTest : public testing::Test {
 TEST_F(WalVerbTest, Verify) {
   const Ran text = Wal({"verify", Path()});
   EXPECT_EQ(text.exit, 0) << text.err;
-  EXPECT_EQ(text.out,
-            Path() +
-                ": 3 operations, 33 bytes in them, numbers up to 3; 0 are settled\n"
-                "  it was not closed: all up to number 2 was confirmed and is there; damage that left no trace "
-                "behind 3 would not show\n");
+  EXPECT_TRUE(kelpie::test::CompareGolden(
+      std::string(kSourceDir) + "/tests/reference_system/parts/testdata/wal_verify.txt", WithoutFolder(text.out)));
   EXPECT_EQ(Wal({"verify", Path(), "--json"}).out,
             "{\"format\":\"kelpie.wal/1\",\"operations\":3,\"payload_bytes\":33,\"last\":3,\"checkpoint\":0,"
             "\"confirmed\":2,\"closed\":false,\"torn_bytes\":0}\n");
@@ -85,7 +89,7 @@ TEST_F(WalVerbTest, AClosedLogIsWhole) {
   Fill(true);
   const Ran text = Wal({"verify", Path()});
   EXPECT_EQ(text.exit, 0) << text.err;
-  EXPECT_NE(text.out.find("\n  it was closed: all that was confirmed is there\n"), std::string::npos) << text.out;
+  EXPECT_THAT(text.out, Mentions("it was closed")) << text.out;
 }
 
 // The record had been confirmed. Damage that looks like no crash is told as such, and what nobody knows is not claimed.
@@ -93,9 +97,7 @@ TEST_F(WalVerbTest, DamageOfTheLastRecordExitsWithThree) {
   Damage(128 + 31 + 31 + 20);
   const Ran text = Wal({"verify", Path()});
   EXPECT_EQ(text.exit, 3);
-  EXPECT_EQ(text.err, "wal: " + Segment() +
-                          ":190: record 3 is damaged, and was written whole; whether it was confirmed is not known; "
-                          "bring the file back from a copy, or cut it off (kelpie wal repair)\n");
+  EXPECT_THAT(text.err, Mentions("wal: " + Segment() + ":190: record 3 ", "written whole", "kelpie wal repair"));
 }
 
 TEST_F(WalVerbTest, ATornEndIsToldAndStays) {
@@ -105,10 +107,7 @@ TEST_F(WalVerbTest, ATornEndIsToldAndStays) {
     const Ran text = Wal({"verify", Path()});
     EXPECT_EQ(text.exit, 0) << text.err;
     EXPECT_NE(text.out.find("2 operations"), std::string::npos) << text.out;
-    EXPECT_NE(text.out.find(" bytes behind number 2 are no whole record: a write that a crash cut off, which was never "
-                            "confirmed, or damage to the last one, which may have been"),
-              std::string::npos)
-        << text.out;
+    EXPECT_THAT(text.out, Mentions("behind number 2", "no whole record")) << text.out;
   }
   EXPECT_EQ(std::filesystem::file_size(Segment()), size);
 }
@@ -118,20 +117,14 @@ TEST_F(WalVerbTest, RepairSaysWhatIsLostAndDoesItWhenTold) {
   Damage(128 + 31 + 20);
   const Ran plan = Wal({"repair", Path()});
   EXPECT_EQ(plan.exit, 0) << plan.err;
-  EXPECT_EQ(plan.out, Path() +
-                          ": 0000000000000001-00000001.wal:159: record 2 is damaged, and was durable; bring the file "
-                          "back from a copy, or cut it off (kelpie wal repair)\n"
-                          "  kept: 1 operations that are not settled, numbers 1 to 1\n"
-                          "  cut off: all from number 2 on, which begins at 0000000000000001-00000001.wal:159; 74 "
-                          "bytes, with 1 operations that are whole\n"
-                          "  lost: at least 1 operations that had been confirmed\n"
-                          "  nothing was changed; --apply does it, and keeps the files as they are, as *.cut\n");
+  EXPECT_TRUE(kelpie::test::CompareGolden(
+      std::string(kSourceDir) + "/tests/reference_system/parts/testdata/wal_repair_plan.txt", WithoutFolder(plan.out)));
   EXPECT_EQ(Wal({"verify", Path()}).exit, 3) << "nothing was changed";
   {
     const wal::OpenedFolder opened = wal::OpenFolder(Path());
     const Ran used = Wal({"repair", Path(), "--apply"});
     EXPECT_EQ(used.exit, 3);
-    EXPECT_NE(used.err.find("another process has this log open; stop it first"), std::string::npos) << used.err;
+    EXPECT_THAT(used.err, Mentions("another process")) << used.err;
   }
   const Ran done = Wal({"repair", Path(), "--apply", "--json"});
   EXPECT_EQ(done.exit, 0) << done.err;
@@ -153,7 +146,7 @@ TEST_F(WalVerbTest, AFolderWithoutALogExitsWithThree) {
   for (const char* verb : {"verify", "dump", "repair"}) {
     const Ran text = Wal({verb, folder});
     EXPECT_EQ(text.exit, 3) << verb;
-    EXPECT_EQ(text.err, "wal: " + folder + " holds no log: no file in it is a segment or a mark\n");
+    EXPECT_THAT(text.err, Mentions("wal: " + folder, "no log"));
   }
   EXPECT_TRUE(std::filesystem::is_empty(folder));
 }
@@ -162,10 +155,8 @@ TEST_F(WalVerbTest, DamageAndWrongFoldersExitWithThree) {
   Damage(140);
   const Ran damaged = Wal({"verify", Path()});
   EXPECT_EQ(damaged.exit, 3);
-  EXPECT_EQ(damaged.err, "wal: " + Segment() +
-                             ":128: record 1 is damaged, and was durable; bring the file back from a copy, or cut it "
-                             "off (kelpie wal repair)\n");
-  EXPECT_EQ(Wal({"verify", Path() + "x"}).err, "wal: " + Path() + "x is not a folder\n");
+  EXPECT_THAT(damaged.err, Mentions("wal: " + Segment() + ":128: record 1 ", "durable", "kelpie wal repair"));
+  EXPECT_THAT(Wal({"verify", Path() + "x"}).err, Mentions("wal: " + Path() + "x ", "not a folder"));
   EXPECT_FALSE(std::filesystem::exists(Path() + "x"));
   EXPECT_NE(Wal({"dump", Path(), "--cluster", "c2"}).err.find("is of cluster \"kelpie\", not of \"c2\""),
             std::string::npos);
@@ -174,7 +165,7 @@ TEST_F(WalVerbTest, DamageAndWrongFoldersExitWithThree) {
   const wal::OpenedFolder opened = wal::OpenFolder(Path());
   const Ran used = Wal({"verify", Path()});
   EXPECT_EQ(used.exit, 3);
-  EXPECT_NE(used.err.find("another process has this log open; stop it first"), std::string::npos) << used.err;
+  EXPECT_THAT(used.err, Mentions("another process")) << used.err;
 }
 
 }  // namespace

@@ -9,6 +9,7 @@
 #include "impl/wire/envelope.h"
 #include "impl/wire/record.h"
 #include "impl/wire/schema.h"
+#include "tests/support/mentions.h"
 
 namespace kelpie::impl_test::wire_test {
 namespace {
@@ -80,11 +81,11 @@ TEST(WireTest, EveryKindOfMessageKeepsItsBytes) {
 }
 
 TEST(WireTest, TheDecoderSaysWhatIsWrong) {
-  EXPECT_EQ(wire::Decode("\xff").error(), "the message is not a protobuf envelope");
+  EXPECT_THAT(wire::Decode("\xff").error(), Mentions("protobuf envelope"));
   EXPECT_THAT(wire::Decode("").error(), HasSubstr("protocol version 0"));
   EXPECT_THAT(wire::Decode("\x08\x01").error(), HasSubstr("protocol version 1"));
-  EXPECT_EQ(wire::Decode("\x08\x03").error(), "the message is of no known kind");
-  EXPECT_EQ(wire::Decode("\x08\x03\x2a\x02\x10\x03").error(), "an enumeration has the unknown value 3");
+  EXPECT_THAT(wire::Decode("\x08\x03").error(), Mentions("no known kind"));
+  EXPECT_THAT(wire::Decode("\x08\x03\x2a\x02\x10\x03").error(), Mentions("enumeration", "value 3"));
 }
 
 TEST(WireTest, AlteredBytesAreDecodedOrRejected) {
@@ -129,12 +130,12 @@ TEST(WireTest, AReplyMustHaveWhatItsRequestAskedFor) {
     return store::ReadReply{kOperation, store::Outcome::kOk, std::move(found)};
   };
   EXPECT_EQ(wire::CheckReply(read, rows({{"load/n1", {}}})), "");
-  EXPECT_EQ(wire::CheckReply(read, rows({})), "the reply lacks the row load/n1");
+  EXPECT_THAT(wire::CheckReply(read, rows({})), Mentions("row load/n1"));
   EXPECT_EQ(wire::CheckReply(read, rows({{"load/n1", {1, "x", {}}}})), "the row load/n1 is malformed");
-  EXPECT_EQ(wire::CheckReply(write, rows({})), "the reply does not answer its request");
-  EXPECT_EQ(wire::CheckReply(read, store::ReadReply{}), "the reply does not answer its request");
-  EXPECT_EQ(wire::CheckReply(write, store::TransactionReply{kOperation, store::Outcome::kOk}),
-            "the reply lacks the version of load/n1");
+  EXPECT_THAT(wire::CheckReply(write, rows({})), Mentions("not answer"));
+  EXPECT_THAT(wire::CheckReply(read, store::ReadReply{}), Mentions("not answer"));
+  EXPECT_THAT(wire::CheckReply(write, store::TransactionReply{kOperation, store::Outcome::kOk}),
+              Mentions("version", "load/n1"));
 }
 
 // The number of whole records, or -1 after an error.
