@@ -13,7 +13,7 @@ EXECUTIONS_MIN = 1_500_000
 # The training has only some of the operators, searches and formats that users have. These files are hot without it.
 ALWAYS_HOT = re.compile(r"""checker/(value|eval/(closure|expr|incremental)|explore/store)/.*
     | checker/eval/(cache/.*_table|modules/(folds|std_bags|lib_(functions|orders|relations|sequences|sets)))\.cpp
-    | checker/(refine/backtrack/(name_classes|orbit_frontier|symmetry)|observe/(group_joiner|operation_join))\.cpp
+    | checker/(refine/backtrack/(name_classes|symmetry)|observe/(group_joiner|operation_join))\.cpp
     | trace/(file/(delimited_source|frame_block|input|json_fields|log/table)|order/time_sort)\.cpp""", re.VERBOSE)
 
 

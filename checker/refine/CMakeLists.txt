@@ -6,7 +6,7 @@ kelpie_room(checker/refine
     verdict.cpp furthest_line.cpp
     verdict_builder.cpp way.cpp
     abstract/abstract_refuter.cpp abstract/abstract_stepper.cpp abstract/abstract_value.cpp abstract/term_interpreter.cpp
-    backtrack/adaptive_search.cpp backtrack/name_classes.cpp backtrack/name_uses.cpp backtrack/orbit_frontier.cpp
+    backtrack/adaptive_search.cpp backtrack/name_classes.cpp backtrack/name_uses.cpp
     backtrack/path_search.cpp backtrack/symmetry.cpp
     coverage/action_pairs.cpp coverage/antecedents.cpp coverage/condition_counts.cpp coverage/coverage_tracker.cpp
     coverage/alteration.cpp coverage/false_guards.cpp coverage/sensitivity.cpp coverage/termination.cpp

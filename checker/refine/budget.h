@@ -42,7 +42,6 @@ class TimeLimit;     // time_limit.h
 struct Budget {
   Strategy strategy = Strategy::kFrontier;
   std::uint64_t small_frontier_max = 128;  // beyond it, Strategy::kAdaptive goes on depth first
-  std::uint64_t orbit_work_min = 20'000;   // states at one dead end before backtrack/orbit_frontier.h is tried
   std::uint64_t backtrack_max = 2'000;     // --max-backtrack: events that the depth-first search can go back at least
   std::uint64_t frontier_max = 10'000;     // --max-frontier: candidates; reached: inconclusive
   HiddenOptions hidden;                    // --hidden, --max-hidden

@@ -127,11 +127,7 @@ struct Variant {
 
 std::vector<Variant> Variants() {
   return {{"depth first", [](CheckOptions& o) { o.is_depth_first = true; }},
-          {"by orbits",
-           [](CheckOptions& o) {
-             o.budget.small_frontier_max = 3;
-             o.budget.orbit_work_min = 1;
-           }},
+          {"a small frontier", [](CheckOptions& o) { o.budget.small_frontier_max = 3; }},
           {"a short window",
            [](CheckOptions& o) {
              o.budget.small_frontier_max = 4;

@@ -34,8 +34,7 @@ Ask(v) == v \notin asked /\ asked' = asked \cup {v} /\ UNCHANGED agreed
 Agree(v) == v \in asked /\ agreed' = agreed \cup {v} /\ UNCHANGED asked
 Commit == agreed = Voter /\ UNCHANGED <<asked, agreed>> /\ )" +
              more + R"(
-Thank(v) == v \in agreed /\ UNCHANGED <<asked, agreed>>
-Next == Commit \/ \E v \in Voter : Ask(v) \/ Agree(v) \/ Thank(v))",
+Next == Commit \/ \E v \in Voter : Ask(v) \/ Agree(v))",
          "CONSTANT Voter = {" + voters + "}");
   }
   static std::string Steps(const std::string& action, int count) {
@@ -101,14 +100,6 @@ TEST_F(StrategyTest, InterchangeableNamesAreTriedOnce) {
   const nlohmann::json result = Result(Steps("Ask", 20) + Steps("Agree", 19) + Steps("Commit", 1));
   EXPECT_EQ(result["verdict"], "violates");
   EXPECT_EQ(result["event"]["seq"], 40);
-}
-
-TEST_F(StrategyTest, NamesThatLaterEventsMentionAreRefutedByOrbits) {
-  Votes();
-  const nlohmann::json result =
-      Result(ForEachVoter("Ask") + Steps("Agree", 20) + Steps("Commit", 1) + ForEachVoter("Thank") + Steps("Ask", 1));
-  EXPECT_EQ(result["verdict"], "violates");
-  EXPECT_EQ(result["event"]["seq"], 62);
 }
 
 TEST_F(StrategyTest, ChooseTellsNamesApart) {

@@ -38,7 +38,6 @@ class NameClasses {
   // The image of a state under a permutation that moves no pinned name. States that such a permutation maps to each
   // other mostly get the same image. They may not where names refer to each other in a regular pattern, such as rings.
   [[nodiscard]] eval::State Representative(const eval::State& state, const std::vector<bool>& is_pinned) const;
-  [[nodiscard]] eval::State Swapped(const eval::State& state, NameId a, NameId b) const;
 
   [[nodiscard]] std::size_t name_count() const { return names_.size(); }
   [[nodiscard]] std::size_t class_count() const { return classes_.size(); }
@@ -55,6 +54,7 @@ class NameClasses {
   [[nodiscard]] Permutation Identity() const;
   [[nodiscard]] eval::Value Permuted(const eval::Value& value, const Permutation& permutation) const;
   [[nodiscard]] eval::State Permuted(eval::State state, const Permutation& permutation) const;
+  [[nodiscard]] eval::State Swapped(const eval::State& state, NameId a, NameId b) const;
   // Requires: `belong_together` is an equivalence within each class.
   void Regroup(eval::FunctionRef<bool(NameId, NameId)> belong_together);
 

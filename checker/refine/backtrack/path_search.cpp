@@ -4,7 +4,6 @@
 #include <span>
 #include <utility>
 
-#include "checker/refine/backtrack/orbit_frontier.h"
 #include "checker/refine/furthest_line.h"
 #include "checker/refine/time_limit.h"
 
@@ -24,22 +23,17 @@ PathSearch::Outcome PathSearch::Extend(bool stops_at_gap) {
 }
 
 PathSearch::Outcome PathSearch::ReachNextLevel(bool stops_at_gap) {
-  constexpr std::uint64_t kOrbitWork = 10'000;  // at least, for one try
   levels_.emplace_back();
   has_dead_end_ = false;
   diversion_count_ = 0;
   diverted_level_ = reached_;
-  const auto cost = [this] { return expansion_count_ + successor_count_; };
-  const std::uint64_t cost_before = cost();
-  std::uint64_t orbit_work = stepper_.budget().orbit_work_min;
   const auto is_at_gap = [&] { return stops_at_gap && gap() != nullptr; };
   const auto is_spent = [&] {
     return state_count_ > stepper_.budget().orders.cuts_max || TimeLimit::IsReached(stepper_.budget().time_limit);
   };
-  const auto are_orbits_due = [&] { return cost() - cost_before > orbit_work; };
   // A state of the next level counts even if it is beyond a limit.
   const auto is_stuck = [&] { return has_dead_end_ && levels_.back().states.size() == 0; };
-  const auto must_pause = [&] { return is_stuck() && (is_at_gap() || is_spent() || are_orbits_due()); };
+  const auto must_pause = [&] { return is_stuck() && (is_at_gap() || is_spent()); };
   for (;;) {
     const SearchAnswer answer = search_.TakeTurn(*this, must_pause);
     if (answer == SearchAnswer::kFound) return Outcome::kFound;
@@ -51,9 +45,6 @@ PathSearch::Outcome PathSearch::ReachNextLevel(bool stops_at_gap) {
       furthest->OfferRejection(stepper_, furthest_states().front(), event.observation, event.where);
     if (is_at_gap()) return Outcome::kIncomplete;
     if (is_spent()) return Outcome::kSpent;
-    if (!are_orbits_due()) continue;
-    if (IsRefutedByOrbits(std::max(kOrbitWork, orbit_work / 2))) return Outcome::kRefuted;
-    orbit_work = std::max(4 * orbit_work, cost() - cost_before);
   }
 }
 
@@ -144,7 +135,6 @@ void PathSearch::Expand(NodeId id) {
   const bool has_hidden = !node.takes_hidden && steps_.has_hidden_steps();
   if (has_hidden && std::ranges::none_of(successors, is_hinted)) successors.clear();  // the hidden node has them too
   if (!event.after.empty()) std::stable_partition(successors.begin(), successors.end(), is_hinted);
-  successor_count_ += successors.size();
   if (successors.size() > widest_.successor_count) widest_ = {node.level, node.state, successors.size()};
   Link(id, node.level + 1, std::move(successors), has_hidden);
   // A turn must not end between a goal's discovery and its visit.
@@ -210,8 +200,7 @@ void PathSearch::UpdateSymmetry() {
   const std::size_t class_count = symmetry.classes().class_count();
   std::size_t first_changed = reached_;
   for (std::size_t& i = symmetry_event_count_; i <= reached_; ++i) {
-    levels_[i].mentioned = symmetry.AddEvent(events_[i].observation);
-    for (const NameId name : levels_[i].mentioned)
+    for (const NameId name : symmetry.AddEvent(events_[i].observation))
       first_changed = std::min(first_changed, std::exchange(pinned_until_[name], i + 1));
   }
   if (symmetry.classes().class_count() != class_count) first_changed = 0;
@@ -221,19 +210,6 @@ void PathSearch::UpdateSymmetry() {
     level.open.insert(level.open.begin(), level.set_aside.rbegin(), level.set_aside.rend());
     level.set_aside.clear();
   }
-}
-
-bool PathSearch::IsRefutedByOrbits(std::uint64_t work_max) {
-  if (!symmetry_ || symmetry_->classes().is_trivial()) return false;
-  // States that no real path reaches may have errors, which must not count for this search.
-  EventStepper steps(stepper_);
-  OrbitFrontier orbits(symmetry_->classes(), steps, levels_.front().states.states(), work_max);
-  auto outcome = OrbitFrontier::Outcome::kPossible;
-  for (std::size_t i = 0; i <= reached_ && outcome == OrbitFrontier::Outcome::kPossible; ++i)
-    outcome = orbits.Advance(events_[i], levels_[i].mentioned);
-  const bool is_refuted = outcome == OrbitFrontier::Outcome::kRefuted && !error() && gap() == nullptr;
-  is_reduced_ = is_reduced_ || is_refuted;
-  return is_refuted;
 }
 
 // --- results

@@ -86,8 +86,7 @@ class PathSearch {
     std::vector<NodeId> open;       // where the side descent may begin, the last one first; some are expanded by now
     std::vector<NodeId> set_aside;  // taken from those because a twin is expanded
     std::size_t try_count = 0;
-    std::unique_ptr<Twins> twins;   // null: not needed yet
-    std::vector<NameId> mentioned;  // by the event after this level
+    std::unique_ptr<Twins> twins;  // null: not needed yet
   };
   struct Frame {
     NodeId node = kTop;
@@ -116,7 +115,6 @@ class PathSearch {
   [[nodiscard]] NodeId* TwinOf(NodeId id);
   // Adds the events up to the next level to the symmetry, and reopens the states that they may tell apart.
   void UpdateSymmetry();
-  [[nodiscard]] bool IsRefutedByOrbits(std::uint64_t work_max);
 
   Stepper& stepper_;
   EventStepper steps_;
@@ -128,7 +126,6 @@ class PathSearch {
   std::size_t reached_ = 0;  // the deepest level with a state
   std::uint64_t state_count_ = 0;
   std::uint64_t expansion_count_ = 0;
-  std::uint64_t successor_count_ = 0;
   // Of the search for the next level.
   bool has_dead_end_ = false;
   std::size_t diversion_count_ = 0;
