@@ -38,7 +38,5 @@ kelpie_room(checker/refine
     recovery/guess_checker.cpp recovery/guess_limit.cpp recovery/split_formulas.cpp
     recovery/recovering_search.cpp recovery/recovery.cpp recovery/relaxed_claim.cpp recovery/tied_events.cpp
     solver/guards.cpp solver/symbolic_frontier.cpp
-    order/spares/reachable_states.cpp order/spares/spare_sweep.cpp order/outlook/conserved_sums.cpp
-    order/outlook/key_supply.cpp
-    order/outlook/queue_outlook.cpp
+    order/spares/reachable_states.cpp order/spares/spare_sweep.cpp order/outlook/queue_outlook.cpp
   DEPENDS checker/observe checker/liveness checker/symbolic trace/order)

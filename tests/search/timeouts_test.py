@@ -108,18 +108,19 @@ class Timeouts(EvidenceTest):
         for _ in range(30):
             source, target = draw.sample(range(1, 5), 2)
             lines += operation("move", {"src": source, "dst": target, "m": draw.randint(1, 30)})
-        lines += operation("move", {"src": 1, "dst": 2, "m": 9}, {"done": True})
-        self.decide(0, BANK, lines + operation("audit", {}, {"bal": [991, 1009, 1000, 1000]}))
-        self.decide(1, BANK, lines + operation("audit", {}, {"bal": [991, 1000, 1000, 1000]}))
+        move = operation("move", {"src": 1, "dst": 2, "m": 9}, {"done": True})
+        self.decide(0, BANK, lines + move + operation("audit", {}, {"bal": [991, 1009, 1000, 1000]}))
+        # The proof lists the subsets of the calls that timed out, so it gets only eight.
+        self.decide(1, BANK, lines[:16] + move + operation("audit", {}, {"bal": [991, 1000, 1000, 1000]}))
 
     def test_a_job_leaves_a_sorted_set_as_often_as_it_may_have_been_added(self):
         lines = []
         for job in range(1, 21):
             lines += operation("add", {"job": job, "prio": job % 10}) + operation("pop", {})
         add, pop = {"job": 99, "prio": 0}, operation("pop", {}, {"job": 99})
-        lines += operation("add", add, {}) + pop
-        self.decide(0, SORTED_SET, lines + operation("add", add) + pop)
-        self.decide(1, SORTED_SET, lines + pop)
+        once = operation("add", add, {}) + pop
+        self.decide(0, SORTED_SET, lines + once + operation("add", add) + pop)
+        self.decide(1, SORTED_SET, lines[:16] + once + pop)
 
     def test_the_tokens_of_a_timed_out_call_are_not_listed(self):
         lines = []

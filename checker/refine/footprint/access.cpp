@@ -18,16 +18,7 @@ bool Footprint::ConflictsWith(const Footprint& other) const {
 
 void Footprint::Join(const Footprint& other) {
   is_all = is_all || other.is_all;
-  for (const Access& access : other.accesses) {
-    accesses.emplace_back(access).use = Access::Use::kOther;
-    accesses.back().member = Access::Member::kOther;
-  }
-}
-
-void Footprint::Append(const Footprint& other) {
-  is_all = is_all || other.is_all;
-  const auto offset = static_cast<std::uint32_t>(accesses.size());
-  for (const Access& access : other.accesses) accesses.emplace_back(access).branch += access.branch == 0 ? 0 : offset;
+  for (const Access& access : other.accesses) accesses.emplace_back(access).use = Access::Use::kOther;
 }
 
 void Footprint::AddReadsOf(const std::vector<Footprint>& properties) {

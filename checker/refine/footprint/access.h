@@ -23,12 +23,6 @@ struct Access {
     kHead,      // the step is rejected unless the sequence before it begins with the operand
     kDrops,     // removes the first element of a sequence
   };
-  // What the text shows about the elements of a set, or the keys of a function.
-  enum class Member : std::uint8_t {
-    kOther,
-    kRequired,  // the step is rejected unless the variable has the key before it
-    kRemoved,   // a write that removes the key; without a key, one that adds none
-  };
 
   std::uint32_t slot = 0;
   std::optional<eval::Value> key = {};  // absent: the whole variable
@@ -38,9 +32,6 @@ struct Access {
   bool is_certain = true;  // false: only some branches of the step have it
   Use use = Use::kOther;
   eval::Value operand = {};
-  Member member = Member::kOther;
-  // A step makes all or none of its writes with the same number. It is 0, or 1 + the index of the first such access.
-  std::uint32_t branch = 0;
 
   [[nodiscard]] bool Covers(const Access& other) const {
     return slot == other.slot && (!key || (other.key && eval::Same(*key, *other.key)));
@@ -56,8 +47,6 @@ struct Footprint {
   [[nodiscard]] bool ConflictsWith(const Footprint& other) const;
   // Adds the paths of another step, as Use::kOther.
   void Join(const Footprint& other);
-  // Adds the accesses of another step as they are.
-  void Append(const Footprint& other);
   // A step that writes into what a property reads is accepted or not by all that the property reads.
   void AddReadsOf(const std::vector<Footprint>& properties);
 };

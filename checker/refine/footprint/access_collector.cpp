@@ -41,36 +41,14 @@ void StoreMembership(bool is_member, Access& write) {
   write.operand = Value::Bool(is_member);
 }
 
-// Whether the set is the variable or its domain, perhaps without some elements.
-bool IsPartOf(const Term& set, std::uint32_t slot, bool is_domain) {
-  if (set.Is(Builtin::kSetMinus)) return IsPartOf(set[0], slot, is_domain);
-  if (set.Is(ExprKind::kSetFilter)) return HasOneBound(set) && IsPartOf(set[1], slot, is_domain);
-  return is_domain ? set.Is(Builtin::kDomain) && set[0].IsVariable(slot) : set.IsVariable(slot);
-}
-
-bool AddsNoKey(const Term& value, std::uint32_t slot) {
-  if (value.Is(ExprKind::kFunction)) return HasOneBound(value) && IsPartOf(value[1], slot, true);
-  return IsPartOf(value, slot, false);
-}
-
 }  // namespace
 
-void AccessCollector::MarkBranch(std::size_t first, std::size_t end) {
+void AccessCollector::MarkUncertain(std::size_t first) {
   using Use = Access::Use;
-  std::uint32_t branch = 0;
-  for (std::size_t i = first; i < end; ++i) {
-    Access& access = found_.accesses[i];
+  for (Access& access : std::span(found_.accesses).subspan(first)) {
     access.is_certain = false;
     if (access.use == Use::kEquals || access.use == Use::kLength || access.use == Use::kHead) access.use = Use::kOther;
-    if (access.member == Access::Member::kRequired) access.member = Access::Member::kOther;
-    if (access.branch != 0) continue;
-    if (branch == 0) branch = static_cast<std::uint32_t>(i + 1);
-    access.branch = branch;
   }
-}
-
-void AccessCollector::MarkUncertain(std::size_t first) {
-  for (std::size_t i = first; i < found_.accesses.size(); ++i) MarkBranch(i, i + 1);
 }
 
 // --- reads
@@ -173,20 +151,12 @@ bool AccessCollector::ReadEqual(const Term& term, const Value& value) {
   return true;
 }
 
-void AccessCollector::RequireMember(const Value& key, const Term& set) {
-  ReadMember({.key = KeyOrWhole(key)}, set);
-  if (!key.is_unset() && (set.Is(Builtin::kDomain) ? set[0] : set).Is(ExprKind::kVariable))
-    found_.accesses.back().member = Access::Member::kRequired;
-}
-
 void AccessCollector::AddGuard(const ExpandedAction& guard) {
   const Term& term = *guard.term;
   if (term.Is(guard.is_negated ? Builtin::kNotEqual : Builtin::kEqual) && term[0].reads_state != term[1].reads_state) {
     const std::size_t path = term[0].reads_state ? 0 : 1;
     if (ReadEqual(term[path], terms_.Known(term[1 - path]))) return;
   }
-  if (term.Is(guard.is_negated ? Builtin::kNotIn : Builtin::kIn) && !term[0].reads_state && term[1].reads_state)
-    return RequireMember(terms_.Known(term[0]), term[1]);
   AddReads(term);
 }
 
@@ -195,7 +165,7 @@ void AccessCollector::AddArguments(const ExpandedAction& binder) {
     if (argument.source == nullptr || !argument.source->reads_state) continue;
     const Value value = terms_.value_of(argument.name);
     if (binder.kind == ExpandedAction::Kind::kExists) {
-      RequireMember(value, *argument.source);
+      ReadMember({.key = KeyOrWhole(value)}, *argument.source);
     } else if (!ReadEqual(*argument.source, value)) {
       Read(*argument.source);
     }
@@ -254,7 +224,6 @@ void AccessCollector::Write(const Target& target, const Term& value) {
   const bool drops = value.Is(Builtin::kTail) && IsOld(target, value[0]);
   Access& write = AddWrite(target.path);
   if (drops) write.use = Access::Use::kDrops;
-  if (!target.path.key && AddsNoKey(value, target.path.slot)) write.member = Access::Member::kRemoved;
   write.reads_old = std::ranges::binary_search(value.free, target.old);
   write.operand = terms_.Known(value);
   if (!write.operand.is_unset()) write.use = Access::Use::kStores;
@@ -282,9 +251,7 @@ bool AccessCollector::WriteConditional(const Target& target, const Term& value) 
     const bool is_last = i + 1 == value.parts.size();
     const Value truth = is_last ? Value::Bool(true) : terms_.Known(value[i]);
     if (truth.is_bool() && !truth.as_bool()) continue;
-    const std::size_t own = found_.accesses.size();
     Write(target, value[is_last ? i : i + 1]);
-    if (!is_decided || !truth.is_bool()) MarkBranch(own, found_.accesses.size());
     if (truth.is_bool()) break;
     is_decided = false;
     AddReads(value[i]);
@@ -402,7 +369,6 @@ bool AccessCollector::WriteElements(std::uint32_t slot, const Term& set, std::op
   for (const Value& element : elements.items()) {
     Access& write = AddWrite({slot, element});
     if (is_member) StoreMembership(*is_member, write);
-    if (is_member != true) write.member = Access::Member::kRemoved;
   }
   return true;
 }
@@ -411,10 +377,7 @@ bool AccessCollector::WriteElements(std::uint32_t slot, const Term& set, std::op
 bool AccessCollector::WriteFiltered(std::uint32_t slot, const Term& filter) {
   const Term* const removed =
       HasOneBound(filter) ? ComparedWith(filter[0], Builtin::kNotEqual, filter.names[0]) : nullptr;
-  if (removed == nullptr) return false;
-  Access& write = AddWrite(At(slot, *removed));
-  write.member = Access::Member::kRemoved;
-  return write.key.has_value();
+  return removed != nullptr && AddWrite(At(slot, *removed)).key.has_value();
 }
 
 }  // namespace kelpie::refine

@@ -37,8 +37,6 @@ class AccessCollector {
   void AddFact(const observe::Fact& fact, bool is_after);
   // The accesses from `first` on belong to some branches only.
   void MarkUncertain(std::size_t first);
-  // The same for the accesses of one branch, of which the certain ones happen together.
-  void MarkBranch(std::size_t first, std::size_t end);
 
  private:
   static constexpr program::NameId kNoName = UINT32_MAX;
@@ -53,8 +51,6 @@ class AccessCollector {
   void ReadMember(Access element, const Term& set);
   // Returns false unless the term is a path, its length or its head, perhaps plus or minus a known amount.
   bool ReadEqual(const Term& term, const eval::Value& value);
-  // Of a test that the step must pass.
-  void RequireMember(const eval::Value& key, const Term& set);
   [[nodiscard]] const Term* VariableIn(const Term& term) const;
   [[nodiscard]] Access At(std::uint32_t slot, const Term& key);
   [[nodiscard]] std::optional<Access> PathOf(const Term& term);

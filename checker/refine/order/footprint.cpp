@@ -28,12 +28,12 @@ bool AddBranches(const ExpandedAction& action, bool has_alternative, TermEvaluat
       for (const ExpandedAction& child : action.children) {
         const std::size_t own = found.accesses.size();
         if (AddBranches(child, has_alternative || action.children.size() > 1, terms, found)) {
-          if (++possible_count == 2) collector.MarkBranch(first, own);
-          if (possible_count > 1) collector.MarkBranch(own, found.accesses.size());
+          ++possible_count;
         } else {
           found.accesses.resize(own);
         }
       }
+      if (possible_count > 1) collector.MarkUncertain(first);
       return possible_count > 0;
     }
     default: break;
@@ -61,7 +61,7 @@ Footprint FootprintFinder::OfStep(const observe::ObservedStep& step, bool has_ac
   if (has_action && !is_opaque_) {
     const ExpandedAction& action = terms_->Begin(step.action ? &*step.action : nullptr);
     AddBranches(action, false, *terms_, found);
-    if (step.may_stutter) collector.MarkBranch(0, found.accesses.size());
+    if (step.may_stutter) collector.MarkUncertain(0);
     // A second assignment of a variable is a guard.
     if (action.assigns_twice) found.Join(std::exchange(found, {}));
   }
@@ -84,17 +84,17 @@ Footprint FootprintFinder::OfBranches(const std::vector<std::vector<observe::Obs
   Footprint all;
   all.is_all = program_.carried_count > 0;  // the text of Next does not show who writes a variable of the mapping
   for (const std::vector<observe::ObservedStep>& branch : branches) {
-    const std::size_t first = all.accesses.size();
     for (const observe::ObservedStep& step : branch) {
       const Footprint own = OfStep(step, !step.terms->plan().is_observation);
       if (branch.size() == 1) {
-        all.Append(own);
+        all.is_all = all.is_all || own.is_all;
+        all.accesses.insert(all.accesses.end(), own.accesses.begin(), own.accesses.end());
       } else {
         all.Join(own);
       }
     }
-    AccessCollector(*terms_, all).MarkBranch(first, all.accesses.size());
   }
+  AccessCollector(*terms_, all).MarkUncertain(0);
   return all;
 }
 

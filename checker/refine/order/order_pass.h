@@ -45,8 +45,6 @@ enum class OverlookedDependence : std::uint8_t {
   kLostChanges,    // the reachable states lack those after operations with an unknown outcome
   kLostAppends,    // no operation with an unknown outcome adds to a queue
   kLostDrops,      // none removes the head of a queue
-  kLostKeys,       // none adds a key
-  kMixedBranches,  // a step makes the additions of all its branches together
   kObligations,    // an operation with an unknown outcome advances no liveness obligation
   kLoweredPaths,   // a path counts as only rising although a hidden step may lower it
   kOtherOrders,    // the abstraction follows only the canonical order

@@ -139,8 +139,7 @@ INSTANTIATE_TEST_SUITE_P(Planted, UnsoundWithTimeouts,
                          testing::Values(OverlookedDependence::kLostStores, OverlookedDependence::kGuardedStores,
                                          OverlookedDependence::kSecondStores, OverlookedDependence::kShrinking,
                                          OverlookedDependence::kLostChanges, OverlookedDependence::kLostAppends,
-                                         OverlookedDependence::kLostDrops, OverlookedDependence::kLostKeys,
-                                         OverlookedDependence::kMixedBranches));
+                                         OverlookedDependence::kLostDrops));
 
 }  // namespace
 }  // namespace kelpie::laws::timeout_law_test

@@ -5,9 +5,6 @@
 #include <span>
 #include <utility>
 
-#include "checker/refine/order/outlook/conserved_sums.h"
-#include "checker/refine/order/outlook/key_supply.h"
-
 namespace kelpie::refine {
 
 namespace {
@@ -180,8 +177,6 @@ ItemId LookAhead::FindUnreachable(Cut cut, const eval::State& state, LocalId las
     for (const Path& path : paths_) first = FindUnreachableOn(path, cut, state, last, first);
     for (const QueueOutlook& queue : queues_)
       first = queue.FindUnreachable(cut, state, std::min(first, queue.FindUnsupplied(state)));
-    first = FindUnsuppliedKey(problem_, order_, state, first);
-    first = FindBrokenSum(problem_, order_, state, first);
   } else {
     if (!queues_.empty()) {
       for (const std::uint32_t index : written_queues_[last]) first = queues_[index].FindUnreachable(cut, state, first);

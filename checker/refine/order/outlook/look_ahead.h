@@ -5,7 +5,6 @@
 //
 // It uses each path of which all writers in the part have a known effect (path_outlook.h, queue_outlook.h). Hidden
 // steps are in the footprints of the items that they may precede, and optional items count as writers that may happen.
-// Before the first item it also uses what holds in all orders: conserved_sums.h and key_supply.h.
 #pragma once
 
 #include <cstdint>
