@@ -17,7 +17,6 @@
 #include "checker/refine/furthest_line.h"
 #include "checker/refine/order/liveness/last_states.h"
 #include "checker/refine/order/order_check.h"
-#include "checker/refine/order/refute/merged_refuter.h"
 #include "checker/refine/order/refute/refuter.h"
 #include "checker/refine/verdict_builder.h"
 #include "trace/value/doubt_kind.h"
@@ -126,7 +125,6 @@ class AllOrders {
         Pass{PassKind::kFindLiveOrder, &AllOrders::is_liveness_open, &AllOrders::FindLiveOrder},
         Pass{PassKind::kRefuteWithAllGuards, &AllOrders::MayRefuteWithAllGuards, &AllOrders::RefuteWithAllGuards},
         Pass{PassKind::kRefuteLocally, &AllOrders::MayRefuteLocally, &AllOrders::RefuteLocally},
-        Pass{PassKind::kRefuteByMerging, &AllOrders::MayRefuteByMerging, &AllOrders::RefuteByMerging},
         Pass{PassKind::kFindHiddenSteps, &AllOrders::MayFindHiddenSteps, &AllOrders::FindHiddenSteps},
         Pass{PassKind::kRefuteByAbstraction, &AllOrders::MayRefuteByAbstraction, &AllOrders::RefuteByAbstraction},
         Pass{PassKind::kFindHiddenSteps, &AllOrders::MayFindHiddenStepsAgain, &AllOrders::FindHiddenSteps},
@@ -435,24 +433,6 @@ class AllOrders {
     return RefuterFinding();
   }
 
-  [[nodiscard]] bool MayRefuteByMerging() const {
-    return furthest_ && !is_refuting_over() && is_search_spent() && !is_still_written() &&
-           suspect().check <= Check::kEffect && merged_focus_ != FirstUnexplained(furthest_->result);
-  }
-
-  Finding RefuteByMerging() {
-    merged_focus_ = FirstUnexplained(furthest_->result);
-    MergedRefuter refuter(setup_, merged_focus_);
-    const ReadEnd end = read_(refuter);
-    has_failed_ = end == ReadEnd::kFailed;
-    if (const std::optional<EventReference> event = end == ReadEnd::kComplete ? refuter.Finish() : std::nullopt) {
-      refutation_ = {event};
-      setup_.refuted_event = event->index;
-    }
-    refuter_work_ += refuter.work();
-    return RefuterFinding();
-  }
-
   [[nodiscard]] bool MayRefuteByAbstraction() const {
     return directed_ && !abstraction_ && furthest_ && !is_refuting_over() && !is_still_written();
   }
@@ -596,7 +576,6 @@ class AllOrders {
   bool has_abandoned_ = false;  // with all guards it has left a part undecided
   bool is_refuter_spent_ = false;
   LocalAttempt local_attempt_;  // the last one
-  std::uint64_t merged_focus_ = 0;
   std::optional<Finding> abstraction_;  // what the AbstractRefuter has found; one pass is enough
   bool has_late_race_ = false;
   bool has_new_order_ = false;  // no search has tried its overtakings yet

@@ -31,7 +31,6 @@ enum class PassKind : std::uint8_t {
   kFindLiveOrder,
   kRefuteWithAllGuards,
   kRefuteLocally,
-  kRefuteByMerging,
   kFindHiddenSteps,  // these two come first where the hidden steps are too many to list, and otherwise last
   kRefuteByAbstraction,
 };
