@@ -34,6 +34,7 @@ kelpie_room(checker/refine
     order/part/part_order.cpp
     order/outlook/path_outlook.cpp order/refute/pending_stepper.cpp order/part/twins.cpp
     order/window_search.cpp
+    order/round/finders.cpp order/round/inquiry.cpp order/round/live_orders.cpp order/round/refutations.cpp
     order/liveness/last_states.cpp order/liveness/liveness_search.cpp order/liveness/obligation_slot.cpp
     recovery/guess_checker.cpp recovery/guess_limit.cpp recovery/split_formulas.cpp
     recovery/recovering_search.cpp recovery/recovery.cpp recovery/relaxed_claim.cpp recovery/tied_events.cpp

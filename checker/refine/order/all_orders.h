@@ -5,8 +5,8 @@
 //
 // Definition: docs/semantics.md. Two kinds of passes complement each other. An OrderCheck finds an order and walks it,
 // which shows that a trace conforms. A refuter shows that the event at which an order ends is rejected in all orders.
-// While no pass of a round (schedule.h) decides, the round is repeated with more effort, up to the limits of
-// OrderBudget. The result is then inconclusive, with the explanation of the order that got furthest.
+// While no search of a round (round/scheduled_search.h) decides, the round is repeated with more effort, up to the
+// limits of OrderBudget. The result is then inconclusive, with the explanation of the order that got furthest.
 #pragma once
 
 #include <functional>

@@ -23,18 +23,19 @@ struct OrderThresholds {
   std::uint64_t sweep_stall = 1'000;  // cuts without progress; then spare effects are swept. 0: before any descent
 };
 
-// In the order in which a round tries them.
+// One for each search of round/scheduled_search.h.
 enum class PassKind : std::uint8_t {
-  kRefuteCanonical,  // the event that the canonical order rejects; most failing runs end here
+  kRefuteCanonical,
   kFindOrder,
-  kRefuteByLastStates,  // these two follow an order that explains all events and violates a liveness property
+  kRefuteByLastStates,
   kFindLiveOrder,
   kRefuteWithAllGuards,
   kRefuteLocally,
-  kFindHiddenSteps,  // these two come first where the hidden steps are too many to list, and otherwise last
+  kFindHiddenSteps,
   kRefuteByAbstraction,
 };
 
+// The answer of a search. kUndecided: its budget is spent, or it cannot tell.
 enum class Finding : std::uint8_t { kFound, kRefuted, kUndecided };
 
 // What the next round does differently.
