@@ -38,7 +38,8 @@ def slices():
 def law_files():
     return {str(file.relative_to(ROOT)) for file in ROOT.glob("tests/**/*_test.*")
             if file.suffix != ".pyc"
-            and re.search(r"include .tests/support/seeds[.]h|^(from|import) seeds", file.read_text(), re.MULTILINE)}
+            and re.search(r"(?m)include .tests/support/seeds[.]h|^import seeds|^from seeds .*for_each_seed",
+                          file.read_text())}
 
 
 def covered_by(tier):
