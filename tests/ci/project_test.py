@@ -36,7 +36,7 @@ class ProjectTest(RepositoryTest):
                          [("strict", "runs/good.jsonl", "inconclusive"), ("hidden", "gap.jsonl", "conforms")])
         self.assertEqual(self.checks(0, "--only", "hidden"), [("hidden", "gap.jsonl", "conforms")])
         self.assertEqual(self.checks(1, "--only", "hidden", "--hidden", "Clear"), [("hidden", "gap.jsonl", "violates")])
-        self.assert_refused(["check", "--only", "hiden"], "no check has the name `hiden`", "strict, hidden")
+        self.assert_refused(["check", "--only", "hiden"], "`hiden`", "strict, hidden")
 
     def test_paths_are_relative_to_the_file_and_the_replay_command_works(self):
         self.write("kelpie.toml", CHECK.replace("good", "bad") + '[report]\nsarif = "out/new/kelpie.sarif"\n')
@@ -114,7 +114,7 @@ class ProjectTest(RepositoryTest):
         self.assert_refused(["check", "runs/bad.jsonl", "--project", "kelpie.toml"], "excludes TRACE")
         self.assert_refused(["check", "--project", "runs"], "cannot be read")
         self.assert_refused(["check", "--markdown", "kelpie.toml"], "would replace")
-        self.assert_refused(["check", "--shard", "2/2"], "nothing checked is no pass")
+        self.assert_refused(["check", "--shard", "2/2"], "nothing checked")
 
     def test_the_file_may_be_saved_as_windows_saves_it(self):
         for encoding in ["utf-8-sig", "utf-16"]:

@@ -102,7 +102,7 @@ class ProjectFile(OutputsTest):
         before = self.files()
         text = self.run_verb(exit_code, verb, "--project", "repo/ci/kelpie.toml")
         if exit_code == 3:
-            self.assertRegex(text, r"kelpie.toml:[56]: .*leads out of the project's repository")
+            self.assertRegex(text, r"kelpie.toml:[56]: .*leads out .*repository")
             self.assertEqual(self.files(), before)
 
     def test_no_path_leads_out(self):

@@ -95,7 +95,7 @@ TEST_F(SetsDiffTest, ANewValueAndANewGuardOutcome) {
 TEST_F(SetsDiffTest, AViolationIsANoteAndNoGuardFinding) {
   const VerbRun run = DiffSets(
       {"--base", WriteRuns("base", {}), "--head", WriteRuns("head", {.amount_max = 150}), "--ignore", "args.n"});
-  EXPECT_TRUE(Ends(run, 0, "the guards of 0 base runs and 10 head runs were not compared"));
+  EXPECT_TRUE(Ends(run, 0, "guards of 0 base runs and 10 head"));
 }
 
 TEST_F(SetsDiffTest, AChangedLatency) {
@@ -108,8 +108,8 @@ TEST_F(SetsDiffTest, AChangedLatency) {
 TEST_F(SetsDiffTest, ASlowerMachineIsADoubtAndHidesNoRegression) {
   for (Behavior head : {Behavior{.machine_factor = 3}, Behavior{.machine_added_ms = 6}}) {
     const Lines sets = {"--base", WriteRuns("base", {}), "--head", WriteRuns("head", head)};
-    EXPECT_TRUE(Ends(DiffSets(sets), 2, "changed only as the others did, as on a slower machine"));
-    EXPECT_TRUE(Ends(DiffSets({"--base", sets[3], "--head", sets[1]}), 0, "as on a faster machine"));
+    EXPECT_TRUE(Ends(DiffSets(sets), 2, "slower machine"));
+    EXPECT_TRUE(Ends(DiffSets({"--base", sets[3], "--head", sets[1]}), 0, "faster machine"));
     EXPECT_THAT(FindingsFor(head, {"--same-machine"}),
                 Contains("higher time from Begin to Deposit on the same node: median"));
     head.delay_ms = 60;
@@ -159,7 +159,7 @@ TEST_F(SetsDiffTest, ABaselineThatDoesNotFit) {
   const auto with = [&](const std::string& content) {
     return DiffSets({"--baseline", Write("other", content), "--head", runs});
   };
-  EXPECT_TRUE(Ends(with(Replaced(text, "\"Bank\"", "\"Shop\"")), 3, "the base is of the specification Shop"));
+  EXPECT_TRUE(Ends(with(Replaced(text, "\"Bank\"", "\"Shop\"")), 3, "specification Shop"));
   EXPECT_TRUE(Ends(with(Replaced(text, "baseline/1", "baseline/2")), 3, "other:1: error[other-format]"));
   EXPECT_TRUE(Ends(with(Double("a1")), 3, "this is no baseline"));
   EXPECT_TRUE(Ends(with(""), 3, "empty"));

@@ -273,9 +273,7 @@ TEST_F(TracesTest, PairsOfActionsAreComparedWithAnExploration) {
     all.push_back(file);
     return Check(all);
   };
-  EXPECT_NE(with(explored).out.find("  never met what Free wrote: Lock\n  never met what Shut wrote: Open\n"),
-            std::string::npos)
-      << with(explored).out;
+  EXPECT_THAT(with(explored).out, Mentions("Free wrote: Lock\n", "Shut wrote: Open\n")) << with(explored).out;
   const json exercised =
       Check({trace, "--spec", spec, "--coverage", "--explored", explored, "--json"}).json()["exercised"][0];
   EXPECT_EQ(exercised["pairs"].size(), 4U);

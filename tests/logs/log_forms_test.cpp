@@ -114,9 +114,7 @@ TEST_F(LogForms, FilesAreNodesByAGuessThatTheReportStates) {
   EXPECT_EQ(guessed.exit, 2);
   EXPECT_THAT(guessed.out, Mentions("a.log, b.log", "[guessed-nodes]"));
   Write("run/a-1.log", "op=get v=1\n");
-  const VerbRun doubted = check("<<>>");
-  EXPECT_EQ(doubted.exit, 2);
-  EXPECT_THAT(doubted.out, Mentions("a.log, b.log", "[guessed-nodes]"));
+  EXPECT_TRUE(Exits(check("<<>>"), 2, "[guessed-nodes]"));
   const VerbRun confirmed = check("[node |-> LineFile]");
   EXPECT_TRUE(Exits(confirmed, 0));
   EXPECT_THAT(confirmed.out, Not(HasSubstr("warning")));

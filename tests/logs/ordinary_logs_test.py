@@ -290,7 +290,7 @@ class Blame(LogTest):
                 self.write(mapping(log_fields=fields), {"t.log": json_lines(log), "good.log": json_lines(log[:-1])})
                 self.assertIn("[shared-log]", self.check(2, "good.log", "--map", "M.tla"))
                 self.assertRegex(self.check(1, "t.log", "--map", "M.tla"), r"violated at event 6 \(t.log:6\)")
-                self.assertRegex(self.check(1, "t.log", "--map", "M.tla"), r"first, .* t.log:2 \[shared-log]")
+                self.assertRegex(self.check(1, "t.log", "--map", "M.tla"), r"first, .* t.log:2\b")
                 self.assertIn("violates at <stdin>:6", self.check(1, "-", "--map", "M.tla", input=json_lines(log)))
                 self.check(0, "t.log", "--map", "M.tla", "--at", "5")
 

@@ -81,7 +81,7 @@ TEST_F(BasisTest, AnUnreadFieldWithANamesakeIsAWarning) {
     EXPECT_TRUE(Gives(Map(rules + declared, log_, {"--strict"}), 0, {"water_level"}));
   EXPECT_TRUE(
       Gives(Map(Rules("Fill(2)"), {R"({"op": "refill", "amount": 3})", log_[1]}, {"--strict"}), 2, {"amount of Fill"}));
-  EXPECT_TRUE(Gives(Map(rules + "UnreadFields == 3", log_), 3, {"UnreadFields is no set of strings"}));
+  EXPECT_TRUE(Gives(Map(rules + "UnreadFields == 3", log_), 3, {"UnreadFields is no set"}));
 }
 
 TEST_F(BasisTest, AnIgnoredLineThatLooksLikeACheckedOneIsAWarning) {

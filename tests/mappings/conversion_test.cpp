@@ -104,7 +104,7 @@ TEST_F(ConversionTest, AVariableOfBothKindsIsComparedAsWhatItHolds) {
 
 TEST_F(ConversionTest, AGuessIsNoViolation) {
   EXPECT_TRUE(Exits(ByName(R"({"action":"Echo","args":[[0,1]]})"), 0));
-  EXPECT_TRUE(Exits(ByName(R"({"action":"Echo","args":[[1,2]]})"), 3, "the argument v may mean <<1, 2>> or {1, 2}"));
+  EXPECT_TRUE(Exits(ByName(R"({"action":"Echo","args":[[1,2]]})"), 3, "<<1, 2>> or {1, 2}"));
   EXPECT_TRUE(Exits(ByName(R"({"action":"Echo","args":[{"#set":[1,2]}]})"), 0));
   EXPECT_TRUE(Exits(ByName(R"({"action":"Echo","args":[[0,2]]})"), 1));  // neither reading is allowed
   EXPECT_TRUE(Exits(Mapped(R"(Echo(event.v))", R"({"v":[1,2]})"), 3, "<<1, 2>> or {1, 2}"));

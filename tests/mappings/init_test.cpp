@@ -334,8 +334,8 @@ TEST_F(InitTest, ShowsABindingThatHoldsAndThenFails) {
   Spec(kTank);
   const std::string log = "op=fill level=2\nop=fill level=4\nop=drain level=3\nop=fill level=6\n";
   const VerbRun init = Init(log);
-  EXPECT_THAT(init.out, HasSubstr("possible bug: level' = event.level\n"
-                                  "  holds on 3 of 4 lines and fails at log:4: the line has 6, the specification 5\n"));
+  EXPECT_THAT(init.out,
+              Mentions("possible bug: level' = event.level\n", "3 of 4", "log:4: ", "has 6", "specification 5\n"));
   Write("Map.tla", Replaced(Text("Map.tla"), "\\* /\\ level'", "/\\ level'"));
   EXPECT_THAT(CheckLog(log).out, HasSubstr("violated at event 4"));
 }

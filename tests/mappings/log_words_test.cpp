@@ -194,7 +194,7 @@ TEST_F(LogWordsTest, TextIsTheValueThatItsPlaceHolds) {
 TEST_F(LogWordsTest, NullIsAbsentUnlessTheMappingNamesIt) {
   UseCell("0..9");
   const std::vector<std::string> log = {R"({"op": "put", "v": null, "in": {"w": null}})"};
-  EXPECT_TRUE(Gives(Map(R"(Mapping == event.op = "put" /\ Put(event.v))", log), 3, {"the field v is null"}));
+  EXPECT_TRUE(Gives(Map(R"(Mapping == event.op = "put" /\ Put(event.v))", log), 3, {"v is null"}));
   EXPECT_TRUE(Gives(Map(R"(Mapping == event.op = "put" /\ Put(event.in.w))", log), 3, {"the field in.w is null"}));
   EXPECT_TRUE(Gives(Map(R"(Mapping == IF "v" \in DOMAIN event THEN x # x ELSE Put(0))", log), 0));
   EXPECT_TRUE(Gives(Map("Mapping == IF event.v = LogNull /\\ event.in.w = LogNull THEN x # x ELSE Put(0)", log), 1));

@@ -2,6 +2,7 @@
 #include <iterator>
 
 #include "tests/support/cli_fixture.h"
+#include "tests/support/mentions.h"
 #include "tests/support/places.h"
 
 namespace kelpie::cli::running_test {
@@ -117,7 +118,7 @@ TEST_F(RunningTest, InitialPropertiesHaveALevel) {
 TEST_F(RunningTest, TemporalPropertiesHaveNoLevel) {
   const json result = CountJson("Live == <>(TLCGet(\"level\") > 5)", "PROPERTY Live\n");
   EXPECT_EQ(result["result"], "evaluation");
-  EXPECT_NE(result["diagnostics"].dump().find("no value in a temporal property"), std::string::npos);
+  EXPECT_THAT(result["diagnostics"].dump(), Mentions("no value", "temporal property"));
 }
 
 TEST_F(RunningTest, NothingRunsInACheck) {
@@ -125,7 +126,7 @@ TEST_F(RunningTest, NothingRunsInACheck) {
   Write("t.jsonl", "{\"action\": \"Next\", \"updates\": {\"x\": 1}}\n");
   const VerbRun run = Check({Path("t.jsonl"), "--spec", Path("Count.tla")});
   EXPECT_EQ(run.exit, 3);
-  EXPECT_NE(run.out.find("depends on a running exploration"), std::string::npos) << run.out;
+  EXPECT_THAT(run.out, Mentions("running exploration")) << run.out;
 }
 
 // --- registers

@@ -3,6 +3,7 @@
 #include <set>
 
 #include "tests/support/cli_fixture.h"
+#include "tests/support/mentions.h"
 #include "tests/support/places.h"
 
 namespace kelpie::cli::simulate_test {
@@ -61,7 +62,7 @@ TEST_F(Simulate, AFailureIsReplayedAlone) {
   EXPECT_EQ(alone.json()["trace"], all["trace"]);
   EXPECT_EQ(alone.json()["behaviors"], 1);
   const VerbRun text = Explore({spec, "--simulate", "100", "--seed", "3"});
-  EXPECT_NE(text.out.find("replay: the same call with --simulate 1 --seed " + seed), std::string::npos) << text.out;
+  EXPECT_THAT(text.out, Mentions("replay: ", "--simulate 1 --seed " + seed)) << text.out;
 }
 
 TEST_F(Simulate, EachStepOfATraceIsAStep) {

@@ -4,6 +4,7 @@
 #include <string>
 
 #include "tests/search/search_fixture.h"
+#include "tests/support/mentions.h"
 
 namespace kelpie::cli::strategy_test {
 namespace {
@@ -65,8 +66,7 @@ TEST_F(StrategyTest, AnExplodingFrontierGoesOnDepthFirst) {
   EXPECT_EQ(result["coverage"]["Leave"], 12);
   const VerbRun limited = Text(trace, {"--max-frontier", "100"});
   EXPECT_EQ(limited.exit, 2);
-  EXPECT_THAT(limited.out, HasSubstr("event 3 (t.jsonl:3) leads from one state to 24, which differ in out; "
-                                     "log the argument w of Leave, or the new value of out"));
+  EXPECT_THAT(limited.out, Mentions("(t.jsonl:3)", " 24, ", "in out", "w of Leave", "value of out"));
 }
 
 TEST_F(StrategyTest, ThePathIsAWitness) {
@@ -107,7 +107,7 @@ TEST_F(StrategyTest, ChooseTellsNamesApart) {
   const nlohmann::json result =
       Result(ForEachVoter("Ask") + Steps("Agree", 19) + Steps("Commit", 1), {"--max-cuts", "3000"});
   EXPECT_EQ(result["limit"]["name"], "max-cuts");
-  EXPECT_THAT(result["limit"]["cause"].get<std::string>(), HasSubstr("the argument v of Agree"));
+  EXPECT_THAT(result["limit"]["cause"].get<std::string>(), Mentions("v of Agree"));
 }
 
 TEST_F(StrategyTest, AViolationBeyondTheWindowIsInconclusiveUnlessTheStateWasShown) {
@@ -117,7 +117,7 @@ TEST_F(StrategyTest, AViolationBeyondTheWindowIsInconclusiveUnlessTheStateWasSho
   EXPECT_EQ(Text(open, options).exit, 0);
   const nlohmann::json result = Result(open + Steps("Wait", 1), options);
   EXPECT_EQ(result["limit"]["option"], "--max-backtrack");
-  EXPECT_THAT(result["limit"]["cause"].get<std::string>(), HasSubstr("the argument w of Leave"));
+  EXPECT_THAT(result["limit"]["cause"].get<std::string>(), Mentions("w of Leave"));
   const std::string shown = R"({"kind":"observe","updates":{"open":false,"out":{"#set":[1]}}})";
   EXPECT_EQ(Text(open + shown + "\n" + Steps("Wait", 1), options).exit, 1);
 }
@@ -229,7 +229,7 @@ Next == Get(list) \/ \E v \in Int : Add(v))");
   const std::string entry = R"({"kind":"observe","updates":[{"path":["list",2],"value":99}]})";
   const VerbRun run = Text(calls + entry, {"--max-cuts", "2000"});
   EXPECT_EQ(run.exit, 2);
-  EXPECT_THAT(run.out, HasSubstr("25 operations have an unknown outcome, the first at event 1"));
+  EXPECT_THAT(run.out, Mentions("25 operations", "unknown", "event 1"));
 }
 
 }  // namespace

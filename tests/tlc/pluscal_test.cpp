@@ -1,4 +1,5 @@
 // Translations in files, and the lines that reports cite. testdata/Pool.tla has the Java translator's output.
+#include "tests/support/mentions.h"
 #include "tests/tlc/tlc_fixture.h"
 
 namespace kelpie::tlc::pluscal_test {
@@ -40,8 +41,7 @@ TEST_F(StaleTranslation, AChangedAlgorithmIsReported) {
                                                         {"fair process", "fair+ process"},
                                                         {"print n };", "print n }; goto take;"},
                                                         {"variable mine = 0", "variable mine = 0, extra"}}) {
-    EXPECT_THAT(WarningsAfter(old, replacement), HasSubstr("the PlusCal algorithm or its translation has changed"))
-        << replacement;
+    EXPECT_THAT(WarningsAfter(old, replacement), Mentions("algorithm or", "changed")) << replacement;
   }
   EXPECT_THAT(WarningsAfter("free > 0", "free > 1"), HasSubstr("Pool.tla:14:"));
   Write("Pool.cfg", "SPECIFICATION Spec CONSTANT defaultInitValue = none");

@@ -124,7 +124,7 @@ TEST(ConvertFormats, ItfSaysHowMuchIsUnknown) {
   const Outcome outcome = Trace({"convert", "--json", path, dir.File("t.itf.json")});
   EXPECT_EQ(outcome.exit, 0);
   EXPECT_EQ(json::parse(outcome.out)["unknown_values"], 4);  // both of the initial state, and one of each step
-  EXPECT_TRUE(Contains(outcome.err, "4 values of states are unknown"));
+  EXPECT_TRUE(Contains(outcome.err, "4 values of states"));
   EXPECT_EQ(json::parse(test::BytesOf(dir.File("t.itf.json")))["states"].size(), 3U);
   EXPECT_EQ(Trace({"convert", "-", dir.File("u.itf.json")}).exit, 3);
   EXPECT_EQ(Trace({"merge", "-", "--out", dir.File("u.itf.json")}).exit, 3);

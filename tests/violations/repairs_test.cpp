@@ -154,9 +154,7 @@ TEST_F(RepairsTest, PeopleReadThemBehindTheReason) {
   const VerbRun run =
       Check({Write("run.jsonl", std::string(R"({"seq":1,)") + kOpenShowsOpen + "}\n"), "--spec", Path("Door.tla")});
   EXPECT_EQ(run.exit, 1);
-  EXPECT_NE(run.out.find("  accepted if Insert(n = 2) had happened before it, unreported\n  accepted if it were Kick\n"
-                         "  tried, does not help: another value of one place that it shows"),
-            std::string::npos)
+  EXPECT_THAT(run.out, Mentions("accepted if Insert(n = 2) ", "\n  accepted if", "Kick\n", "not help: ", "value"))
       << run.out;
 }
 

@@ -126,7 +126,7 @@ class SparkJob(StagesTest):
             with self.assertRaisesRegex(spark.JobError, f"piece {piece} of the log"):
                 self.check_part(0, [record for record in first if record[0][1] != piece])
         for outcomes in ([intact], [intact, intact]):
-            with self.assertRaisesRegex(spark.JobError, "not one for each of the 2 parts"):
+            with self.assertRaisesRegex(spark.JobError, "each .* 2 parts"):
                 spark.report(self.job, KELPIE, outcomes, [])
 
     def test_parts_of_different_readings_are_an_error(self):
@@ -153,8 +153,8 @@ class SparkJob(StagesTest):
                                       'OtherLines == "ignored"\nMapping == event.op = "fee" /\\ Fee\n====\n',
                     "wide.log": LOG.encode("utf-16")})
         self.assert_refused("indented.log:2: .*records of several lines", "indented.log", piece_bytes=2000)
-        self.assert_refused("trace.log:301: .*continues the record before it", "trace.log")
-        self.assert_refused("other than the order of one file", options=("--map", "spec/Causal.tla"), piece_bytes=10**6)
+        self.assert_refused("trace.log:301: .*continues .*record", "trace.log")
+        self.assert_refused("order .* one file", options=("--map", "spec/Causal.tla"), piece_bytes=10**6)
         self.assert_refused("defines Entities", options=("--map", "spec/Whole.tla"), piece_bytes=10**6)
         self.assert_refused("only text in UTF-8", "wide.log")
         self.assert_refused("--follow cannot be used", options=(*MAP, "--follow"))

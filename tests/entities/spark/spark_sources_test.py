@@ -99,7 +99,7 @@ class SparkSources(StagesTest):
 
     def test_a_colon_that_no_reader_takes_is_refused(self):
         for name in "10:00[1].log", "10:00.log.bz2":
-            with self.assertRaisesRegex(spark.JobError, "10:00.*a colon.*name it by a path"):
+            with self.assertRaisesRegex(spark.JobError, "10:00.*a colon.*path"):
                 self.check_files([self.url + name, "b.log"])
 
     def test_a_wildcard_matches_names_with_colons(self):

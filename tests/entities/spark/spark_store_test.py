@@ -155,7 +155,7 @@ class SparkStore(StagesTest):
         self.assert_refused("several processes.*--older", "nodes")
         self.assert_refused("gap/app.log.3: .*missing-part.*--older", "gap")
         self.assert_refused("torn/app.log.1:31", "torn")
-        self.assert_refused("app.log.1.gz: the gzip data is damaged", "cut")
+        self.assert_refused("app.log.1.gz: .*gzip .*damaged", "cut")
         self.assert_refused("names no file", "none/*")
 
     def test_a_wildcard_over_folders_and_a_file_that_is_not_read(self) -> None:

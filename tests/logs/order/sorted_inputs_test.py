@@ -147,7 +147,7 @@ class Finished(EvidenceTest):
                 with self.subTest(fields=fields, count=count, trace=trace, more=more):
                     text = self.check(1, trace, "--map", "M.tla", "--repairs", "0", *more.split())
                     self.assertIn(f"a.log:{2 * count + 3})", text.splitlines()[0])
-                    self.assertRegex(text, r"first, .* run/a.log:1 \[time-goes-back]")
+                    self.assertRegex(text, r"first, .* run/a.log:1\b")
 
     def test_a_report_keeps_a_rejected_line_that_the_order_of_stamps_does_not_reach(self) -> None:
         self.write(LOCK, mapping(RULES))

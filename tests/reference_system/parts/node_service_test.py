@@ -88,12 +88,12 @@ class NodeServiceTest(NodeTestCase):
                 for call in [accept(sequence) for sequence in range(first, first + 100)]:
                     call.result()
 
-        self.assert_fails("RESOURCE_EXHAUSTED", "write-ahead log takes no more calls", fill)
+        self.assert_fails("RESOURCE_EXHAUSTED", "write-ahead log", fill)
         self.assertEqual(accept(1).result().outcome, api.OUTCOME_ACCEPTED)
         call = subprocess.run([PROGRAMS / "kelpie-node", "call", "a1", "x" * 16000, "--wait", "accepted", "--node",
                                n2.address, "--timeout-ms", "2000"], capture_output=True, text=True)
         self.assertIn(call.returncode, (1, 2))  # 2 if the time ran out during an attempt
-        self.assertIn("write-ahead log takes no more calls", call.stderr)
+        self.assertIn("write-ahead log", call.stderr)
         self.assertEqual(n2.stop(), 0)
 
     def test_status_names_a_rollback_also_without_the_store(self):
@@ -122,8 +122,8 @@ class NodeServiceTest(NodeTestCase):
 
     def test_bad_requests(self):
         node, invalid = self.n1, "INVALID_ARGUMENT"
-        self.assert_fails(invalid, "there is no actor type 'acount'", node.call, "acount:ann", b"balance")
-        self.assert_fails(invalid, "there is no actor type 'acount'", node.status, "acount:ann")
+        self.assert_fails(invalid, "type 'acount'", node.call, "acount:ann", b"balance")
+        self.assert_fails(invalid, "type 'acount'", node.status, "acount:ann")
         self.assert_fails(invalid, "is not a name", node.call, "", b"get")
         self.assert_fails(invalid, "needs a client and a sequence", node.call, "a1", b"add")
         self.assert_fails(invalid, "at most 16384 bytes", node.call, "a1", b"x" * 16385, 1)

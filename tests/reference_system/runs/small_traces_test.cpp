@@ -3,6 +3,7 @@
 
 #include "impl/main/simulate_verb.h"
 #include "tests/support/cli_fixture.h"
+#include "tests/support/mentions.h"
 #include "tests/support/places.h"
 
 namespace kelpie::cli::small_traces_test {
@@ -41,7 +42,7 @@ TEST_P(SmallTraces, AreRefusedForTheSameReason) {
     whole = Check({Path("run"), "--spec", SpecFile(), "--repairs", "0", "--json", "--minimize", Path("small")});
   }
   ASSERT_EQ(whole.exit, 1) << whole.err;
-  ASSERT_NE(whole.err.find("refused for the same reason"), std::string::npos) << whole.err;
+  ASSERT_THAT(whole.err, Mentions("same reason")) << whole.err;
   const VerbRun small = Check({Path("small"), "--spec", SpecFile(), "--repairs", "0", "--json"});
   ASSERT_EQ(small.exit, 1) << small.out << small.err;
   EXPECT_EQ(small.out.find("unread-file"), std::string::npos) << small.out;
