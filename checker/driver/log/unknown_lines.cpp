@@ -8,9 +8,9 @@
 #include "checker/driver/log/line_listing.h"
 #include "checker/driver/repeat/repeated_check.h"
 #include "checker/driver/settings.h"
-#include "checker/refine/verdict_builder.h"
+#include "checker/observe/audit/other_line.h"
 #include "checker/report/entity_report.h"
-#include "checker/report/phrases.h"
+#include "checker/report/other_lines_refusal.h"
 #include "checker/report/text.h"
 #include "checker/report/unknown_lines.h"
 #include "trace/file/run.h"
@@ -49,12 +49,6 @@ bool ViolatesBeforeUnknownLines(const report::CheckCase& c) {
   const bool is_ordered = !c.result.orders || (stamps != nullptr && stamps->is_declared);
   return c.result.failed_at && !c.result.explanations.empty() &&
          PrecedesUnknownLines(*c.result.failed_at, is_ordered, kinds);
-}
-
-// The refusal itself shows the doubts of a pass.
-bool HasMoreThanDoubts(const refine::CheckResult& result) {
-  const bool is_doubted_pass = result.limit && result.limit->is(refine::LimitKind::kDoubt) && !result.failed_at;
-  return !Conforms(result) && !is_doubted_pass;
 }
 
 }  // namespace
@@ -108,27 +102,8 @@ void RefuseUnknownLines(report::CheckCase& c) {
   if (!c.unknown || is_error || ViolatesBeforeUnknownLines(c)) return;
   auto unknown = std::make_shared<report::UnknownLines>(*std::exchange(c.unknown, nullptr));
   c.ignored.clear();
-  observe::BadInput bad = observe::OtherLineError();
-  bad.found = report::Counted(std::max<std::uint64_t>(unknown->kinds.count, 1), "such line");
-  if (HasMoreThanDoubts(c.result)) {
-    bad.found += "; if none is a step: " + report::CheckSummary(c);
-    unknown->without = std::make_shared<const report::CheckCase>(c);
-  }
-  report::CheckCase refused{.trace = c.trace,
-                            .spec_file = c.spec_file,
-                            .config_file = c.config_file,
-                            .sources = c.sources,
-                            .program = c.program,
-                            .result = {.spec = c.result.spec},
-                            .seconds = c.seconds,
-                            .diagnostics = c.diagnostics,
-                            .reading = c.reading,
-                            .unseen_specs = c.unseen_specs,
-                            .is_config_of_mapping = c.is_config_of_mapping,
-                            .at = c.at,
-                            .position = c.position};
-  refused.result.SetDoubts(c.result.doubts);
-  refine::VerdictBuilder::RejectInput(refused.result, std::move(bad), FirstUnknownLine(unknown->kinds));
+  if (report::HasMoreThanDoubts(c.result)) unknown->without = std::make_shared<const report::CheckCase>(c);
+  report::CheckCase refused = report::RefusalOfOtherLines(c, unknown->kinds.count, FirstUnknownLine(unknown->kinds));
   refused.unknown = std::move(unknown);
   c = std::move(refused);
 }
