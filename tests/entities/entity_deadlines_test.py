@@ -10,7 +10,7 @@ import unittest
 from typing import Any
 
 from evidence_fixture import BIN, EvidenceTest, json_lines, mapping, run_verb
-from seeds import for_each_seed
+from seeds import assert_decided, for_each_seed
 from entities.spark.spark_fixture import compact_json
 from entities.spark.spark_stages import StagesTest
 
@@ -445,6 +445,8 @@ class Deadlines(EvidenceTest):
             self.check(exit_code, *CHECK, *EITHER_ORDER)
 
     def test_law_entities_from_before_the_log_violate_only_if_the_sorted_log_does(self) -> None:
+        verdicts = []  # of the entities of the logs with late lines
+
         def law(seed: int) -> None:
             draw = random.Random(seed)
             lines = [(t, "ping", "") for t in range(60) if draw.random() < 0.3]
@@ -465,8 +467,10 @@ class Deadlines(EvidenceTest):
                 failures = json.loads(result.stdout)["checks"][0]["entities"]["failures"]
                 violating.append({one["entity"] for one in failures if one["verdict"] == "violates"})
             self.assertLessEqual(violating[1], violating[0], forms)
+            verdicts.extend([*(one["verdict"] for one in failures), *["conforms"] * (6 - len(failures))])
 
         for_each_seed(self, 30, law)
+        assert_decided(self, verdicts)
 
     def test_a_line_that_is_a_little_late_or_ignored_is_no_doubt(self) -> None:
         self.write(files(), {"t.log": stamped((10, "begin", "a"), (6, "begin", "b"), (0, "ping", "a"))})
@@ -474,7 +478,7 @@ class Deadlines(EvidenceTest):
 
     def test_a_stamp_that_is_ahead_causes_no_violation(self) -> None:
         self.write(files(), {"t.log": stamped((0, "begin", "a"), (9e8, "ping", ""), (1, "settle", "a"))})
-        self.assertRegex(self.check(0, *CHECK, *EITHER_ORDER), "note: .*behind-clock")
+        self.assertRegex(self.check(0, *CHECK, *EITHER_ORDER), r"note: .*before that of.*\[settled-guess\]")
         self.assertRegex(self.check(2, *CHECK, *EITHER_ORDER, "--checkpoint", "c"), "in doubt: behind-clock")
 
     def test_an_entity_from_before_the_log(self) -> None:
@@ -542,7 +546,7 @@ class SparkJob(StagesTest):
 
     def test_a_line_far_behind_the_time_of_the_log_has_the_doubt_of_one_check(self) -> None:
         self.write(files(), {"t.log": stamped(*holds(200, range(0)), (7, "begin", "late"))})
-        (warning,) = re.findall(r"note: (.*\[behind-clock\])", self.check(0, *CHECK))
+        (warning,) = re.findall(r"note: (.*\[settled-guess\])", self.check(0, *CHECK))
         exit_code, output = self.finish(self.partition("t.log", options=CHECK[1:], part_count=3))
         self.assertEqual((exit_code, warning in output), (2, True), output)
 

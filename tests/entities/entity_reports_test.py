@@ -8,7 +8,7 @@ import unittest
 import xml.etree.ElementTree as xml
 
 from evidence_fixture import BIN, EvidenceTest, json_lines, mapping, run_verb
-from seeds import for_each_seed
+from seeds import assert_decided, for_each_seed
 
 JOB = {
     "Job.tla": r"""---- MODULE Job ----
@@ -315,7 +315,17 @@ class ShardTest(EntityTest):
         self.run_shards(2, "a.log", *MAP)
         self.assertRegex(self.run_verb(1, "report", "1.json", "2.json"), beside)
 
+    def test_a_violation_before_an_unknown_line_of_another_shard_stands(self):
+        rejected, unknown = line("a", "close"), line("b", "shrink", 1)
+        for exit_code, lines in (1, [rejected, unknown]), (3, [unknown, rejected]):
+            self.write({"a.log": json_lines([line("b", "open", 1), line("c", "open", 1), *lines])})
+            whole, shards = self.assert_shards_equal_one_run(2, "a.log", *MAP)
+            self.assertEqual(whole, exit_code)
+            self.assertIn(3, shards)
+
     def test_law_merged_shards_equal_one_run(self):
+        exit_codes = []
+
         def check_seed(seed):
             draw = random.Random(seed)
             fault_rate = draw.choice([0, 0, 0.3])
@@ -336,10 +346,11 @@ class ShardTest(EntityTest):
             options = [["--strict"], ["--accept", "known"], ["--config", "Live.cfg"], ["--coverage"],
                        ["--accept-doubt", "unused-rule"]]
             chosen = [word for option in options if draw.random() < 0.5 for word in option]
-            self.assert_shards_equal_one_run(draw.randint(2, 4), "a.log", *MAP, *chosen)
+            exit_codes.append(self.assert_shards_equal_one_run(draw.randint(2, 4), "a.log", *MAP, *chosen)[0])
 
         check_seed(202612290000368)  # only the example of one shard has a doubt
         for_each_seed(self, 10, check_seed)
+        assert_decided(self, exit_codes)
 
 
 if __name__ == "__main__":

@@ -256,7 +256,7 @@ class OwnershipLaws(SlicingLawTest):
                 forms = {part: ones[turn % len(ones)] for part, ones in choices.items()} | next(counters)
                 with self.subTest(forms):
                     self.write_checks(SPEC, MAPPING, forms)
-                    self.assertEqual(self.compare([log], forms), {"violates"})
+                    self.assertEqual(self.compare([log], forms), ["violates"])
 
     def test_each_condition_has_a_log_that_slicing_would_get_wrong(self):
         for condition, (family, forms, text, quoted) in WITNESSES.items():
@@ -276,7 +276,7 @@ class OwnershipLaws(SlicingLawTest):
                             "[model-conflict]", "Purge")
 
     def test_law_sliced_and_whole_checks_agree(self):
-        verdicts = set()
+        verdicts = []
 
         def law(seed):
             draw = random.Random(seed)
@@ -286,11 +286,10 @@ class OwnershipLaws(SlicingLawTest):
             forms = {part: draw.choice(ones) for part, ones in (COMMON | family).items()} | draw.choice(COUNTERS)
             self.write_checks(SPEC, MAPPING, forms | wrong)
             logs = [random_log(draw, ["a", "b", "c"]) for _ in range(4)]
-            verdicts.update(self.compare(logs, forms | wrong, bool(wrong)))
+            verdicts.extend(self.compare(logs, forms | wrong, bool(wrong)))
 
         seeds.for_each_seed(self, 16, law)
-        if seeds.are_fixed():
-            self.assertLessEqual({"conforms", "violates"}, verdicts)
+        seeds.assert_decided(self, verdicts)
 
 
 if __name__ == "__main__":

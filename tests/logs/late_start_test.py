@@ -8,6 +8,7 @@ from evidence_fixture import LOCK, LOCK_RULES, EvidenceTest, mapping, run_verb
 from seeds import for_each_seed
 
 RUN = ("logs", "--map", "M.tla")
+BY_HOLDER = "Entities == {event.who}\n"
 DESK = {
     "Desk.tla": """---- MODULE Desk ----
 EXTENDS Integers
@@ -79,6 +80,29 @@ class LateStartTest(EvidenceTest):
                       [("Add", 2), ("Count", 2), ("Take", 1), ("Take", 2)],
                       [("Add", 2), ("Count", 2), ("Add", 2), ("Add", 2)]):
             self.assertEqual(self.desk(steps), 1, steps)
+
+    def test_a_checkpoint_by_entity_knows_where_its_check_began(self):
+        resume = "--checkpoint", "c", "--resume", "c"
+        for options in resume[:2], resume:
+            self.setUp()
+            self.lock(2, {"a.log.1": "release ann", "a.log": "acquire bob"}, *options, more=BY_HOLDER)
+        for older, last, exit_code in ((True, "release cy", 2), (True, "acquire ann", 1), (False, "release cy", 1)):
+            with self.subTest(older=older, last=last):
+                self.setUp()
+                self.lock(0, {"a.log": "acquire ann"} | ({"a.log.1": "acquire bob"} if older else {}), *resume,
+                          more=BY_HOLDER)
+                parts = {"a.log.1": "acquire ann", "a.log": last}
+                self.assertEqual("[late-start]" in self.lock(exit_code, parts, *resume, more=BY_HOLDER), exit_code == 2)
+                self.check(1, *RUN, *resume, "--accept-doubt", "late-start")
+                self.check(exit_code, "logs/a.log", *RUN[1:], *resume)
+
+    def test_the_newest_part_alone_proves_no_more_than_the_folder(self):
+        for more in "", BY_HOLDER:
+            for last, exit_code in ("release bob", 2), ("acquire bob, acquire bob", 1):
+                self.lock(2, {"a.log.1": "release cy", "a.log": "acquire ann"}, more=more)
+                self.write({"logs/a.log": lock_lines(last)})
+                result = self.check_json(exit_code, "logs/a.log", *RUN[1:])
+                self.assertEqual("late-start" in [one["code"] for one in result["doubts"]], exit_code == 2)
 
     def test_a_missing_day_affects_only_a_rejection_that_may_depend_on_it(self):
         first = {"a-2026-02-28.log": "acquire ann"}

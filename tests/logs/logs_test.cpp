@@ -134,7 +134,7 @@ TEST_F(Logs, EachFileOfAFolderIsANodeAndTimesOrderThemBeyondTheClockError) {
        R"("2024-03-01T00:00:09Z")"}};
   for (const std::vector<std::string>& times : overlapping_by_half) {
     write(times);
-    const VerbRun unordered = Map(Path("run"), "", {"--order", "causal", "--accept-doubt", "parts-as-nodes"});
+    const VerbRun unordered = Map(Path("run"), "", {"--order", "causal"});
     EXPECT_TRUE(Exits(unordered, 0, "checked 4 events"));
     EXPECT_TRUE(Exits(Map(Path("run"), "[time |-> event.t]"), 2, "[stamp-order]"));
     EXPECT_TRUE(Exits(Map(Path("run"), R"([time |-> event.t, clock_error |-> "0.5"])"), 0));

@@ -82,6 +82,38 @@ class Doubts(ModelTest):
         self.write(files)
         self.assertNotIn("warning", self.explore(0, "--strict", *options))
 
+    def test_what_a_search_leaves_undecided(self):
+        self.assert_doubt("stopped-search", kiln(SAFE + "INVARIANT Stop\n", 'Stop == heat = 1 => TLCSet("exit", TRUE)'))
+        self.explore(0, "--simulate", "2")
+        self.assert_doubt("undecided-property", kiln(SAFE + "PROPERTY Hot\n"), "--simulate", "2")
+        for options in (), ("--simulate", "2"):
+            result = self.result("--skip-liveness", *options)
+            self.assertEqual((result["result"], result["checked"]["properties"], result["properties_undecided"]),
+                             ("ok", [], ["Hot"]))
+        self.tlc(0, "-simulate", "num=2")
+
+    def test_induction_needs_the_definitions_that_were_meant(self):
+        self.write({"Kiln.cfg": "INIT Init NEXT Next INVARIANT Low", "Kiln.tla": r"""---- MODULE Kiln ----
+EXTENDS Naturals
+(* --algorithm Kiln
+variable n = 0;
+begin more: while TRUE do n := 2; end while;
+end algorithm *)
+\* BEGIN TRANSLATION
+VARIABLE n
+vars == << n >>
+Init == n = 0
+Next == n' = 1
+\* END TRANSLATION
+Low == n \in 0..1
+====
+"""})
+        self.explore(2, "--inductive")
+        result = self.result("--inductive")
+        self.assertEqual((result["result"], [one["code"] for one in result["doubts"]]),
+                         ("inconclusive", ["stale-translation"]))
+        self.explore(0, "--inductive", "--accept-doubt", "stale-translation")
+
     def test_a_pass_names_what_it_checked(self):
         self.assert_clean(kiln(SAFE + "PROPERTY Hot\n"))
         self.assert_wording(self.explore(0), "checked:", "Safe", "Hot", "deadlock")
@@ -109,7 +141,8 @@ class Doubts(ModelTest):
         self.assert_doubt("nothing-checked", kiln(model))
         self.assert_doubt("nothing-checked", kiln(model), "--simulate", "2")
         self.assert_doubt("nothing-checked", kiln(model + "PROPERTY Hot\n"), "--skip-liveness")
-        self.assert_advice("nothing-checked", kiln("SPECIFICATION Spec\n"))
+        self.assert_advice("only-deadlock", kiln("SPECIFICATION Spec\n"))
+        self.explore(0, "--strict", "--accept-doubt", "nothing-checked")
         self.assert_clean({"Kiln.tla": "---- MODULE Kiln ----\nASSUME {1} # {}\n====\n", "Kiln.cfg": ""})
         self.assert_clean(kiln("SPECIFICATION Spec\nCHECK_DEADLOCK TRUE\n"))
         self.assert_clean(kiln("SPECIFICATION Spec\n", step=r'Assert(heat < 9, "hot") /\ (Fire \/ Cool)'))
@@ -120,7 +153,7 @@ class Doubts(ModelTest):
         self.assert_doubt("no-behavior", kiln(SAFE + "CONSTRAINT C\n", "C == heat > 0"), "--simulate", "2")
         self.assert_doubt("no-behavior", kiln(step="Cool"), "--deadlock", "off")
         self.assert_doubt("no-behavior", kiln(step="Cool \\/ UNCHANGED vars"))
-        self.assert_advice("no-behavior", kiln("INIT Init NEXT Stay INVARIANT Safe", "Stay == UNCHANGED vars"))
+        self.assert_advice("only-stuttering", kiln("INIT Init NEXT Stay INVARIANT Safe", "Stay == UNCHANGED vars"))
         live = SAFE + "PROPERTY Hot\n"
         self.assert_doubt("no-fair-behavior,untaken-action", kiln(live + "CONSTRAINT C\n", "C == heat < 3"))
         self.assert_doubt("no-fair-behavior,untaken-action",

@@ -38,6 +38,11 @@ def json_lines(objects):
     return "".join(json.dumps(one) + "\n" for one in objects)
 
 
+def guess_of(doubt):
+    """The code of a doubt of the JSON result, or the one that the note settled-guess stands for."""
+    return doubt["key"] if doubt["code"] == "settled-guess" else doubt["code"]
+
+
 def write_files(folder, files):
     for name, content in files.items():
         path = Path(folder, name)

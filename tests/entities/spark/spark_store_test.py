@@ -12,8 +12,8 @@ from pathlib import Path
 from typing import Any
 from unittest import mock
 
-from evidence_fixture import run_verb
-from seeds import for_each_seed
+from evidence_fixture import guess_of, run_verb
+from seeds import assert_decided, for_each_seed
 from entities.spark.spark_fixture import ACCOUNTS, STACK_TRACES, account_lines, compact_json, text_line
 from entities.spark.spark_stages import MAP, StagesTest, pieces, plan, spark, store_of
 
@@ -59,7 +59,7 @@ def verdict_of(output: str) -> Any:
     entities = check["entities"] or {"failures": [], "counts": None}
     return (check["verdict"], check["events"], entities["counts"],
             [(one["entity"], one["cause"], one["file"], one["line"]) for one in entities["failures"]],
-            {one["code"] for one in check["doubts"]} - {"continued-line"})
+            {guess_of(one) for one in check["doubts"]} - {"continued-line"})
 
 
 class SparkStore(StagesTest):
@@ -69,6 +69,8 @@ class SparkStore(StagesTest):
         self.url = self.folder.as_uri()
 
     def test_law_the_job_has_the_verdict_and_the_failures_of_one_check(self) -> None:
+        exit_codes = []
+
         def law(seed: int) -> None:
             draw = random.Random(seed)
             logs = f"logs{seed}"
@@ -81,12 +83,14 @@ class SparkStore(StagesTest):
                                    part_count=draw.randint(2, 3), piece_bytes=draw.randint(3000, 12000))
             exit_code, output = self.finish(parts, "--json")
             self.assertEqual(exit_code, one.returncode, output)
+            exit_codes.append(exit_code)
             self.assertEqual(verdict_of(output.replace(root, "")), verdict_of(one.stdout))
             self.assertCountEqual(Path("job.jsonl").read_text().replace(root, "").splitlines(),
                                   Path("one.jsonl").read_text().splitlines())
 
         self.maxDiff = None
         for_each_seed(self, 6, law)
+        assert_decided(self, exit_codes)
 
     def test_the_report_names_the_whole_log_and_a_command_that_reads_it(self) -> None:
         text = [text_line(*one) for one in enumerate(account_lines(200, fault_share=0.05)[0])]
@@ -111,7 +115,7 @@ class SparkStore(StagesTest):
         self.run_verb(0, "check", "app.log", *MAP)
         exit_code, output = self.finish(self.partition(piece_bytes=1700))
         self.assertEqual(exit_code, 0, output)
-        self.assertRegex(output, r"left out 4 lines of stack traces.*\[continued-line\]")
+        self.assertRegex(output, r"left out 4 lines of stack traces.*\[settled-guess\]")
         self.assert_refused("app.log:33: .*--strict asks", options=(*MAP, "--strict"))
         start = 'EntityStart == stage = "open" /\\ LineNumber <= 9\nEntityDone'
         self.write({"spec/M.tla": ACCOUNTS["spec/M.tla"].replace("EntityDone", start).replace("Entities\n", "\n", 1)})

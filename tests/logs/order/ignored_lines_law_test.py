@@ -10,7 +10,7 @@ import unittest
 
 from logs.order.drawn_logs import Line, Logs, Outcome, draw_logs, files_of, outcome_of_check
 from evidence_fixture import LOCK, LOCK_RULES, EvidenceTest, mapping
-from seeds import are_fixed, for_each_seed
+from seeds import are_fixed, assert_decided, for_each_seed
 
 RULES = LOCK_RULES + 'IgnoredLines == event.op = "tick"\n'
 ONE_KEY = 'Entities == IF "op" \\in DOMAIN event THEN {"key"} ELSE {}\n'
@@ -44,6 +44,11 @@ def with_noise(draw: random.Random, logs: Logs) -> Logs:
 
 
 class IgnoredLines(EvidenceTest):
+    def setUp(self) -> None:
+        super().setUp()
+        self.seen: set[str] = set()
+        self.exit_codes: list[int] = []
+
     def law(self, seed: int) -> None:
         draw = random.Random(seed)
         log_fields, options = draw.choice(ORDERS)
@@ -59,13 +64,14 @@ class IgnoredLines(EvidenceTest):
         other = outcome_of_check(self.folder, f"{seed}/noisy{name}", options)
         self.assertEqual(plain, other, f"\n{log_fields} {options} {rules.endswith(ONE_KEY)}\n" +
                          "".join(f"{file}\n{text}" for file, text in noisy.items()))
-        self.seen |= {plain.exit_code, *plain.doubts}
+        self.seen.update(plain.doubts)
+        self.exit_codes.append(plain.exit_code)
 
     def test_law_ignored_lines_change_nothing(self) -> None:
-        self.seen: set[int | str] = set()
         for_each_seed(self, 250, self.law)
+        assert_decided(self, self.exit_codes)
         if are_fixed():
-            self.assertLessEqual({0, 1, 2, "equal-times", "time-goes-back", "runs-backwards", "stamp-order",
+            self.assertLessEqual({"equal-times", "time-goes-back", "runs-backwards", "stamp-order",
                                   "copied-lines", "parts-as-nodes"}, self.seen)
 
     def test_an_ignored_first_line_does_not_hide_that_a_log_runs_backwards(self) -> None:
@@ -96,16 +102,13 @@ class IgnoredLines(EvidenceTest):
         self.assertIn("time-goes-back", self.check(0, "logs/api.log", "--map", "M.tla", "--checkpoint", "c", *ACCEPT))
 
     def test_seeds_with_twin_lines_and_with_equal_stamps(self) -> None:
-        self.seen = set()
         for seed in 8001070, 8003040, 8007525, 32005380, 32008550, 32010331, 202701030000326:
             self.law(seed)
 
     def test_an_ignored_line_that_breaks_a_tie_of_two_rejections_adds_no_doubt(self) -> None:
-        self.seen = set()
         self.law(202701050001011)
 
     def test_an_ignored_line_does_not_decide_which_order_gets_further(self) -> None:
-        self.seen = set()
         self.law(202701050001803)
 
     def test_a_late_step_after_a_failure_is_a_doubt_however_long_its_entity_has_waited(self) -> None:
