@@ -29,7 +29,7 @@ std::uint64_t WorkerTeam::Submit(Job job) {
   if (pool_ != nullptr)
     return pool_->Submit([this, job = std::move(job)](std::size_t thread) { job(*workers_[thread - 1]); });
   job(*workers_.front());
-  return 0;
+  return 1;  // the caller takes 0 for no job
 }
 
 void WorkerTeam::Wait(std::uint64_t ticket) {
