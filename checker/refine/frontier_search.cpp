@@ -96,6 +96,8 @@ void FrontierSearch::Start(const observe::Observation& first, const EventReferen
   StartSearch start(stepper_, symbolic_, verdict_);
   const ObservedStep* const initial = first.kind == trace::EventKind::kInit ? &first.steps.front() : nullptr;
   frontier_ = stepper_.budget().start ? start.FromPredicate(first, where) : start.FromInit(initial);
+  // Under --start, the first states are those that fit what the event reads.
+  if (stepper_.budget().start) RefuseMisfit(first.steps.front(), where, stepper_, verdict_);
   if (verdict_.is_final()) verdict_.report().failed_at = where;
   if (keeps_ways_) StartWays(0);
 }
@@ -217,8 +219,6 @@ void FrontierSearch::Take(observe::Observation& observation, const EventReferenc
   }
   if (!is_started_) [[unlikely]] {
     Start(observation, where);
-    // Under --start, the first states are those that fit what the event reads.
-    if (stepper_.budget().start) RefuseMisfit(observation.steps.front(), where, stepper_, verdict_);
     if (verdict_.is_final()) return;
   }
   const bool has_branches = observe::BranchesOf(observation.steps.front()) != nullptr;
