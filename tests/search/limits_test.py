@@ -171,11 +171,11 @@ Next == \E n \in Nat : Use(n)
         events = [{"action": "Inc", "updates": {"n": n}} for n in (1, 3, 4)]
         self.assertEqual(self.constant_repairs(spec, "Step = 1", events), [("Step=2)", 0, None)])
 
-    def test_a_constant_of_the_initial_state_is_tried_only_at_the_first_event(self):
-        spec = "CONSTANT Step\nVARIABLE n\nInit == n = Step\nInc == n' = n + Step\nNext == Inc"
-        for values, expected in ((4,), [("Step=2)", 0, None)]), ((2, 4), []):
+    def test_the_first_event_is_tried_from_the_initial_states_of_the_other_constant(self):
+        spec = "CONSTANT First\nVARIABLE n\nInit == n = First\nInc == n' = n + 1\nNext == Inc"
+        for values, expected in ((3,), [("First=2)", 0, None)]), ((2, 4), []):
             events = [{"action": "Inc", "updates": {"n": n}} for n in values]
-            self.assertEqual(self.constant_repairs(spec, "Step = 1", events), expected)
+            self.assertEqual(self.constant_repairs(spec, "First = 1", events), expected)
 
 
 class SecondCheck(EvidenceTest):

@@ -13,7 +13,6 @@
 #include "checker/driver/settings.h"
 #include "checker/eval/work_limit.h"
 #include "checker/os/shell_quote.h"
-#include "checker/program/formula_parts.h"
 #include "checker/refine/explain/check_work.h"
 #include "checker/refine/explain/explainer.h"
 #include "checker/refine/time_limit.h"
@@ -110,23 +109,6 @@ std::uint64_t WorkOfLoading(const report::CheckCase& c) {
   return (has_text ? c.sources->text(program.expr(program.next).span.file).size() : 0) + refine::WorkOf(line_count, 0);
 }
 
-// The constants on which a value of an initial state depends, apart from the keys of functions.
-std::set<std::uint32_t> ConstantsOfInitialValues(const program::Program& program) {
-  using resolve::ExprKind;
-  std::set<std::uint32_t> constants;
-  program::WalkExprs(*program.spec, program.init, [&](const resolve::Expr& expr, std::vector<resolve::ExprId>& open) {
-    if (expr.kind == ExprKind::kConstant) constants.insert(expr.constant.index);
-    if (expr.definition.is_valid()) open.push_back(program.Body(expr.definition));
-    open.insert(open.end(), expr.operands.begin(), expr.operands.end());
-    for (const resolve::Bound& bound : expr.bounds) {
-      if (expr.kind != ExprKind::kFunction) open.push_back(bound.set);
-    }
-    for (const resolve::ExceptUpdate& update : expr.updates) open.push_back(update.value);
-    for (const resolve::CaseArm& arm : expr.arms) open.insert(open.end(), {arm.guard, arm.value});
-  });
-  return constants;
-}
-
 struct ConstantChange {
   std::string name;
   std::string from;
@@ -134,14 +116,12 @@ struct ConstantChange {
 };
 
 // Each constant gets its nearest candidate before any gets its second.
-std::multimap<std::size_t, ConstantChange> RankConstantChanges(const report::CheckCase& c, const StepTrial& trial) {
+std::multimap<std::size_t, ConstantChange> RankConstantChanges(const report::CheckCase& c) {
   const ShownValues shown(c.result);
-  // With another initial value the run would not have reached the states from which the event is tried.
-  const auto fixed = trial.begins_in_init() ? std::set<std::uint32_t>() : ConstantsOfInitialValues(*c.program);
   std::multimap<std::size_t, ConstantChange> by_rank;
   for (const auto& [id, replacement] : c.program->model->constants) {
     const resolve::Constant& constant = c.program->spec->constants[id.index];
-    if (!replacement.term || constant.arity > 0 || fixed.contains(id.index)) continue;
+    if (!replacement.term || constant.arity > 0) continue;
     std::size_t rank = replacement.term->elements.empty() ? 1 : 0;
     for (const ModelTerm& value : OtherValues(*replacement.term, shown))
       by_rank.emplace(rank++, ConstantChange{constant.name, DumpModelTerm(*replacement.term), DumpModelTerm(value)});
@@ -169,7 +149,7 @@ std::string TryOtherConstants(const std::string& path, const CheckOptions& given
   constexpr std::uint64_t kBytesMax = 32U << 20U;  // each trial opens the trace, which may mean sorting it
   constexpr std::uint64_t kWorkOfOpening = 100'000;
   StepTrial trial(ReadingOf(c), case_index, c, rejected);
-  const auto changes = RankConstantChanges(c, trial);
+  const auto changes = RankConstantChanges(c);
   if (changes.empty() || !trial.is_possible()) return "";
   if (EstimateTraceBytes(path) > kBytesMax) {
     return "other values of the model's constants were not tried, because the trace has over 32 MiB; "

@@ -26,8 +26,6 @@ class StepTrial {
 
   // False where one step cannot tell, as for an operation.
   [[nodiscard]] bool is_possible() const { return is_possible_; }
-  // The event is the first one, so each trial has the initial states of its own constants.
-  [[nodiscard]] bool begins_in_init() const { return begins_in_init_; }
   [[nodiscard]] bool IsAccepted(CheckOptions options);
 
  private:
@@ -36,7 +34,7 @@ class StepTrial {
   Reading reading_;
   std::size_t case_index_;
   refine::EventReference where_;
-  bool begins_in_init_;
+  bool begins_in_init_;  // the event is the first one, so each trial has the initial states of its own constants
   bool is_possible_;
   std::vector<eval::State> before_;
   std::shared_ptr<const report::RejectedEvent> rejected_;  // null: it must still be read
