@@ -1,4 +1,5 @@
 // Text from the user's files is safe on a terminal and in a shell.
+#include "trace/value/text.h"
 #include "tests/cli/shell_fixture.h"
 #include "trace/value/event_names.h"
 #include "trace/value/printable.h"
@@ -11,6 +12,21 @@ using Text = ShellTest;
 void ExpectSafeOnTerminal(const std::string& text) {
   EXPECT_EQ(trace::ValidUtf8Prefix(text), text.size()) << text;
   for (const char* control : {"\x1b", "\a", "\r", "\x7f", "\xc2\x9b"}) EXPECT_THAT(text, Not(HasSubstr(control)));
+}
+
+TEST(PlainText, ASeparatorEndsAPart) {
+  using Parts = std::vector<std::string>;
+  EXPECT_EQ(trace::SplitAt("", ','), Parts{});
+  EXPECT_EQ(trace::SplitAt(",", ','), Parts{""});
+  for (const char* text : {"a,,b", "a,,b,"}) EXPECT_EQ(trace::SplitAt(text, ','), (Parts{"a", "", "b"}));
+}
+
+TEST(PlainText, TrimsBothEndsAndCountsNouns) {
+  EXPECT_EQ(trace::Trimmed("\t a b\r\n"), "a b");
+  EXPECT_EQ(trace::Trimmed("  "), "");
+  EXPECT_EQ(trace::Counted(0, "line"), "0 lines");
+  EXPECT_EQ(trace::Counted(1, "entity", "entities"), "1 entity");
+  EXPECT_EQ(trace::Counted(2, "entity", "entities"), "2 entities");
 }
 
 TEST(Printable, EscapesControlsQuotesAndInvalidBytes) {

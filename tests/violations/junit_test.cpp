@@ -46,6 +46,13 @@ TEST(Xml, WhatItCannotHoldIsWrittenOut) {
   EXPECT_EQ(OneText("\xef\xbf\xbe"), "\\uFFFE");
 }
 
+// A browser takes <p/> for a start tag, and shows added white space.
+TEST(Xml, AFragmentHasEveryEndTagAndNoAddedSpace) {
+  report::XmlWriter xml;
+  xml.Open("div").Attribute("title", "\"<").Open("p").Close().Open("b").Text("<").Text("\r").Close().Close();
+  EXPECT_EQ(xml.fragment(), R"(<div title="&quot;&lt;"><p></p><b>&lt;&#13;</b></div>)");
+}
+
 TEST(Xml, EveryBytePairIsWellFormed) {
   for (int first = 0; first < 256; ++first) {
     report::XmlWriter xml;
