@@ -61,7 +61,8 @@ kelpie_export(record)
 kelpie_install_headers(record trace/record/live_recorder.h)
 kelpie_export(checker)
 kelpie_install_headers(checker checker/kelpie.h checker/diff/output/output.h checker/drive/output.h
-  checker/report/html.h checker/report/json.h checker/report/junit.h checker/report/text.h)
+  checker/report/html.h checker/report/json.h checker/report/junit.h checker/report/text.h checker/report/witness.h
+  checker/driver/entity_options.h checker/refine/time_limit.h)
 
 include(CMakePackageConfigHelpers)
 configure_file(${CMAKE_CURRENT_LIST_DIR}/kelpie-config.cmake.in ${PROJECT_BINARY_DIR}/package/kelpie-config.cmake @ONLY)
