@@ -38,7 +38,9 @@ class StampComparison {
     if (late && (!has_unordered_nodes_ || Violates(result))) {
       // A doubt without a line is about parts, whose true order may follow neither their names nor their stamps.
       const bool depends_on_parts = late->place.line == 0 && !FailAtSameEvent(result, other);
-      TakeDoubt(result, trace::DoubtKind::kSettledGuess);
+      std::erase_if(result.doubts, [](const trace::Doubt& one) {
+        return one.is(trace::DoubtKind::kSettledGuess) && one.key == trace::DoubtCode(trace::DoubtKind::kStampOrder);
+      });
       late->message += "; in the order of the time stamps";
       if (!depends_on_parts && offer && offer({ReadingWithError(0), *late}, other, result)) return;
       if (depends_on_parts && Violates(result) && Violates(other)) {
