@@ -213,7 +213,9 @@ const std::string& TemporaryPath::path() const { return entry_->path; }
 Status TemporaryPath::Commit() {
   const auto rename_over = [this](Entry* displaced) {
     const int reason = RenameEntry(*entry_, target_.c_str(), displaced);
-    return reason == 0 ? Status() : Status(CannotWrite(target_, reason));
+    if (reason != 0) return Status(CannotWrite(target_, reason));
+    target_.clear();  // a second Commit would put the displaced folder back
+    return Status();
   };
   struct stat old {};
   if (entry_->kind == Kind::kFile || lstat(target_.c_str(), &old) != 0 || !S_ISDIR(old.st_mode))
