@@ -8,9 +8,13 @@ source=$(realpath "$(dirname "${BASH_SOURCE[0]}")/../../..")
 prefix=$folder/conda build=$folder/$compiler
 type -P micromamba >/dev/null || { echo "skipped: micromamba is not on the PATH"; exit 77; }
 
-[ -d "$prefix/conda-meta" ] || micromamba create -q -y -p "$prefix" --override-channels -c conda-forge \
-  gxx_linux-64 clangxx sysroot_linux-64=2.34 cmake ninja antlr antlr-cpp-runtime libprotobuf libz3 re2 isa-l tomlplusplus \
-  cli11 cpp-expected howardhinnant_date nlohmann_json gmp zstd zlib fmt pugixml
+packages=(gxx_linux-64 clangxx sysroot_linux-64=2.34 cmake ninja antlr antlr-cpp-runtime libprotobuf libz3 re2 isa-l
+  tomlplusplus cli11 cpp-expected howardhinnant_date nlohmann_json gmp zstd zlib fmt pugixml)
+if ! grep -qsxF "${packages[*]}" "$prefix/.packages"; then
+  rm -rf "$prefix"
+  micromamba create -q -y -p "$prefix" --override-channels -c conda-forge "${packages[@]}"
+  echo "${packages[*]}" >"$prefix/.packages"
+fi
 PATH=$prefix/bin:$PATH
 "x86_64-conda-linux-gnu-$compiler" --version
 # protozero's headers are this machine's, in a folder without its other headers.
