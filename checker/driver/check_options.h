@@ -65,10 +65,10 @@ struct CheckOptions {
   bool has_base_coverage = false;    // --base-coverage: `is_strict` leaves the actions to report::FindLostCoverage
   bool salvage = false;              // --salvage
   bool assume_order = false;         // --assume-order
-  driver::LineOrder order = driver::LineOrder::kDefault;                               // --order
-  bool skip_text = false;                                                              // --skip-text
-  std::uint64_t unpacked_bytes_max = trace::file::kDefaultUnpackedBytesMax;            // --unpacked-bytes-max
-  bool is_depth_first = false;                                                         // --depth-first
+  driver::LineOrder order = driver::LineOrder::kDefault;                     // --order
+  bool skip_text = false;                                                    // --skip-text
+  std::uint64_t unpacked_bytes_max = trace::file::kDefaultUnpackedBytesMax;  // --unpacked-bytes-max
+  bool is_depth_first = false;                                               // --depth-first
   // --max-frontier: reaching budget.frontier_max is inconclusive. If false, the search goes on depth first.
   bool is_frontier_only = false;
   bool with_coverage = false;  // --coverage

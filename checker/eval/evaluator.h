@@ -8,7 +8,7 @@
 // disjunctions and \E in an action each give their own successors, also when they are guards
 // only, so that counts equal TLC's. Where a claim restricts Next, only the ways that lead
 // through the claimed operator with the claimed arguments are taken.
-// Expressions are compiled when first asked for and kept. The naive evaluator of tests/naive is
+// Expressions are compiled when first asked for and kept. The naive evaluator of tests/model_checking/naive is
 // the oracle of this one.
 // Threads: one evaluator, one thread. Cost: no allocation for scalars, no lookup of names.
 #pragma once

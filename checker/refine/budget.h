@@ -23,8 +23,8 @@ struct OrderBudget {
   bool keeps_order = true;             // OrderReport::order is wanted: memory grows with the trace then
   // While it holds fewer bytes than this, the search over orders may look at kCutsFactor times cuts_max.
   std::uint64_t memory_max = 0;
-  // These two are for a check that is repeated, whose violation need not be proved.
-  bool is_first_search_enough = false;     // the first search for an order gives the result
+  // For a check that is repeated, whose violation need not be proved.
+  bool is_first_search_enough = false;  // the first search for an order gives the result
 };
 
 // How one order of events is searched (backtrack/adaptive_search.h).
