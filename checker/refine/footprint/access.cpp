@@ -21,6 +21,11 @@ void Footprint::Join(const Footprint& other) {
   for (const Access& access : other.accesses) accesses.emplace_back(access).use = Access::Use::kOther;
 }
 
+void Footprint::Append(const Footprint& other) {
+  is_all = is_all || other.is_all;
+  accesses.insert(accesses.end(), other.accesses.begin(), other.accesses.end());
+}
+
 void Footprint::AddReadsOf(const std::vector<Footprint>& properties) {
   const std::size_t own_count = accesses.size();
   for (const Footprint& property : properties) {

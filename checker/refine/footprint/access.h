@@ -47,6 +47,8 @@ struct Footprint {
   [[nodiscard]] bool ConflictsWith(const Footprint& other) const;
   // Adds the paths of another step, as Use::kOther.
   void Join(const Footprint& other);
+  // Adds the accesses of another step as they are.
+  void Append(const Footprint& other);
   // A step that writes into what a property reads is accepted or not by all that the property reads.
   void AddReadsOf(const std::vector<Footprint>& properties);
 };

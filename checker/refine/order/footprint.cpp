@@ -87,8 +87,7 @@ Footprint FootprintFinder::OfBranches(const std::vector<std::vector<observe::Obs
     for (const observe::ObservedStep& step : branch) {
       const Footprint own = OfStep(step, !step.terms->plan().is_observation);
       if (branch.size() == 1) {
-        all.is_all = all.is_all || own.is_all;
-        all.accesses.insert(all.accesses.end(), own.accesses.begin(), own.accesses.end());
+        all.Append(own);
       } else {
         all.Join(own);
       }
