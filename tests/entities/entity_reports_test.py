@@ -79,7 +79,8 @@ class EntityTest(EvidenceTest):
         for of_spec in (one for result in results for one in result["exercised"] or []):
             for counts in of_spec["conditions"] + of_spec["guards"]:  # each shard evaluates the initial state
                 counts.update({name: counts[name] > 0 for name in ("evaluated", "true", "false") if name in counts})
-        for field in ("checks", "exercised"):
+        # A shard that refuses its input has no coverage.
+        for field in ("checks", "exercised")[:1 if 3 in exits and "--coverage" in arguments else 2]:
             self.assertEqual(results[0][field], results[1][field])
         return whole.returncode, exits
 

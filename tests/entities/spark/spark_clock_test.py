@@ -43,12 +43,19 @@ class SparkClock(StagesTest):
         return "logs"
 
     def assert_like_one_check(self, log: str, **sizes: int) -> int:
-        one = run_verb(self.folder, "check", log, *MAP, "--json", "--accept-doubt", "late-start")  # the log is whole
-        exit_code, output = self.finish(self.partition(log, **sizes), "--json")
+        options = *MAP, "--accept-doubt", "late-start"  # the log is whole
+        one = run_verb(self.folder, "check", log, *options, "--json")
+        exit_code, output = self.finish(self.partition(log, options=options, **sizes), "--json")
         self.assertEqual(exit_code, one.returncode, output)
         self.assertEqual(failing_keys(output), failing_keys(one.stdout))
         self.assertNotIn("--order", output)
         return exit_code
+
+    def test_deleted_parts_may_explain_the_first_line_of_a_key(self) -> None:
+        for exit_code, lines in (2, [at(100, CLOSE)]), (1, [at(100, OPEN), at(101, OPEN)]):
+            self.write(ACCOUNTS, {"logs/app.log.1": json_lines(others(0, 20)), "logs/app.log": json_lines(lines)})
+            found, output = self.finish(self.partition("logs"), "--json")
+            self.assertEqual((found, '"late-start"' in output), (exit_code, exit_code == 2), output)
 
     def test_a_late_step_of_another_key_or_at_a_border_makes_two_steps_concurrent(self) -> None:
         before, after, late = others(0, 90), others(110, 90), at(99.5, {"op": "open", "id": "y"})
