@@ -140,8 +140,7 @@ class Value {
   // gained or lost single elements.
   void ForEachDifference(const Value& before, FunctionRef<bool(const Value&, bool)> visit) const;
   // Are these large sets with few differences? Then ForEachDifference looks at no more than those.
-  [[nodiscard]] bool IsRelatedTo(const Value& other) const;
-  // The same. If so, it has appended the elements that only one of them has, in order.
+  // If so, it has appended the elements that only one of them has, in order.
   [[nodiscard]] bool FindFewDifferences(const Value& other, std::vector<Value>& own, std::vector<Value>& others) const;
   // The same set, in one block of its own.
   [[nodiscard]] Value InOneBlock() const;

@@ -51,11 +51,6 @@ const Value& Value::Greatest() const {
 
 bool Value::ChangedContains(const Value& element) const { return rep().ElementTree().Contains(element); }
 
-bool Value::IsRelatedTo(const Value& other) const {
-  std::vector<Value> different;
-  return FindFewDifferences(other, different, different);
-}
-
 bool Value::FindFewDifferences(const Value& other, std::vector<Value>& own, std::vector<Value>& others) const {
   constexpr std::size_t kElementsPerDifference = 16;  // a change of the tree costs as much as merging so many
   const std::size_t smaller = std::min(size(), other.size());

@@ -3,7 +3,7 @@
 //   std::optional<Value> both = Combine(Opcode::kUnion, a, b);         // nothing: some elements cannot be compared
 //
 // Cost: O(size of both) copies of handles; O(smaller * log larger) where one is large and the other much smaller, and
-// O(changes) of two that Value::IsRelatedTo.
+// O(changes) of two in which Value::FindFewDifferences succeeds.
 #pragma once
 
 #include <optional>
