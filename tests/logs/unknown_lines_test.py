@@ -105,14 +105,6 @@ class Refusal(PastingTest):
             self.check(0, "first", *CHECK)
             self.check(code, "later", *CHECK)
 
-    def test_indented_lines_get_one_pattern(self):
-        self.use(BY_WORDS, "Lock, Kelpie")
-        steps = "10:00:00 INFO lock acquired by ann\n{}10:00:01 INFO lock released by ann\n"
-        self.write({"first": steps.format("\tat pool.open(Pool.java)\n\tat server.main(Server.java)\n"),
-                    "later": steps.format("    at disk.read(Disk.java)\n")})
-        self.paste(self.check(3, "first", *CHECK))
-        self.check(0, "first", "later", *CHECK)
-
     def test_a_new_kind_with_a_value_that_rules_read_is_not_covered(self):
         def log(*others):
             return "".join(f"10:00:00 [{process}] INFO {text}\n" for process, text in (

@@ -201,8 +201,7 @@ TextPatterns PatternsOfPieces(const PatternPieces& pieces, std::string_view text
     return last + 1 < pieces.size() ? PatternOfPieces(std::span(pieces).first(last + 2)) : "";
   };
   const std::size_t level = FindLevelPiece(pieces);
-  const bool is_indented = !pieces.empty() && pieces.front().kind == PieceKind::kBlank;
-  patterns.of_level = level == pieces.size() && is_indented ? R"(^\s)" : head(level);
+  patterns.of_level = head(level);
   patterns.of_logger = head(FindLoggerPiece(pieces, level));
   return patterns;
 }

@@ -18,8 +18,7 @@ namespace kelpie::observe {
 struct TextPatterns {
   std::string whole;
   bool has_values = false;  // false: it matches only the text itself
-  // For all lines with its level, and with its level and logger. Empty: the line shows none. Indented lines,
-  // such as those of a stack trace, count as one level.
+  // For all lines with its level, and with its level and logger. Empty: the line shows none.
   std::string of_level = {};
   std::string of_logger = {};
 };
