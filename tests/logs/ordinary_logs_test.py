@@ -9,6 +9,7 @@ from logs.time_stamps_test import MILLIS, stamped
 
 CAP = "[audit-cap]"
 ADVICE_CAP = "[advice-cap]"
+CRASHES = 'IgnoredLines == Matches(event.text, "^(panic: |Exception in thread |Node.js v|Traceback )")'
 SKIPS = '\nOtherLines == "ignored"\n'
 ACCEPTS_CAP = ("--accept-doubt", "audit-cap")
 TRACES = {
@@ -83,13 +84,21 @@ def records(events: list[tuple[str, str]]) -> list[dict[str, str]]:
 
 class StackTraces(LogTest):
     def test_a_trace_is_no_other_line(self) -> None:
-        self.write(mapping(LOCK_RULES + 'OtherLines == "error"'))
+        self.write(mapping(LOCK_RULES + CRASHES, extends="Lock, Kelpie"))
         for trace in TRACES.values():
             for level in "ERROR", "INFO":
                 form = f"10:00:00 {level} op=OP who=WHO"
                 self.expect(0, lines(form, GOOD[:1]) + trace + lines(form, GOOD[1:]))
                 self.expect(1, lines(form, BAD[:1]) + trace + lines(form, BAD[1:]))
                 self.expect(3, lines(form, GOOD[:1]) + trace + "no space\n" + lines(form, GOOD[1:]), "no space")
+
+    def test_a_crash_needs_a_declaration(self) -> None:
+        self.write(mapping(LOCK_RULES))
+        for name, trace in TRACES.items():
+            for level in "ERROR", "INFO":
+                is_logged = name == "logback" or (name, level) == ("python", "ERROR")
+                with self.subTest(name=name, level=level):
+                    self.expect(0 if is_logged else 3, lines(f"10:00:00 {level} op=OP who=WHO", GOOD) + trace)
 
     def test_such_a_line_without_a_trace_is_an_other_line(self) -> None:
         self.write(mapping(LOCK_RULES + 'OtherLines == "error"'))

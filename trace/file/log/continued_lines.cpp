@@ -124,6 +124,14 @@ bool MaySurroundTrace(std::string_view line) {
          std::ranges::any_of(kHeadings, begins);
 }
 
+// A runtime prints these when a thread or the process dies. A logger prints a traceback below an error.
+bool AnnouncesCrash(std::string_view line, bool follows_usual_record) {
+  constexpr std::array<std::string_view, 4> kHeadings = {"panic: ", "fatal error: ", "Exception in thread ",
+                                                         "Node.js v"};
+  return std::ranges::any_of(kHeadings, [line](std::string_view heading) { return line.starts_with(heading); }) ||
+         (follows_usual_record && line.starts_with("Traceback "));
+}
+
 // The lines may be inside the records of a collector.
 bool HasFrameAhead(std::string_view ahead) {
   constexpr int kLineCount = 8;
@@ -145,8 +153,9 @@ bool TraceMargins::Note(std::string_view line, Continuation continuation, std::s
     is_in_trace_ = is_in_trace_ || continuation.role == LineRole::kFrame;
     return false;
   }
+  const bool follows_usual_record = !is_in_trace_ && continuation.role == LineRole::kUnprefixed;
   is_in_trace_ = LooksAhead(line) && (is_in_trace_ || HasFrameAhead(ahead));
-  return is_in_trace_;
+  return is_in_trace_ && !AnnouncesCrash(line, follows_usual_record);
 }
 
 bool ContinuedLines::IsQuotedSource(std::string_view line) const {
