@@ -59,8 +59,10 @@ class PastedRemedies(EvidenceTest):
 
     def test_logs_whose_stamps_show_a_violation(self) -> None:
         self.expect("stamp-order", {"a.log": log("0+ann", "20-ann"), "b.log": log("10+bob", "30-bob")}, 1, 0)
-        lines = self.expect("stamp-order", {name[5:]: text for name, text in guesses_test.Nodes.AT_ONCE.items()}, 0, 0)
-        self.assertIn('[clock_error |-> "0.01"]', lines[0])
+        at_once = {name[5:]: text for name, text in guesses_test.Nodes.AT_ONCE.items()}
+        lines = self.expect("stamp-order", at_once, 1, 0, 0)
+        self.assertIn("[clock_error |-> 0]", lines[0])
+        self.assertIn('[clock_error |-> "0.01"]', lines[1])
 
     def test_the_line_keeps_the_keys_and_the_reserved_fields_that_were_in_use(self) -> None:
         ordered = ["ann", "ann", "bob", "bob"]

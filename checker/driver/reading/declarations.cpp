@@ -198,7 +198,9 @@ class Proposer {
     if (!input_.reading().lanes.reader.reads_field(std::string(trace::file::kLineTimeField)))
       unordered.keys.insert(unordered.keys.end(), {{"time", ""}, {"time_format", ""}});
     if (!has_stamps) return {unordered};
-    return {ByStamps(doubt.proposal), unordered};
+    if (doubt.proposal.empty()) return {ByStamps(""), unordered};
+    // The proposal is the error under which the log conforms, so it must not be the only choice.
+    return {{ByStamps("").keys, "the nodes share one clock"}, ByStamps(doubt.proposal), unordered};
   }
 
   [[nodiscard]] ProposedChanges ChangesFor(const trace::Doubt& doubt, const ProposedChanges& orders,
