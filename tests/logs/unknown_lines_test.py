@@ -85,14 +85,21 @@ class Refusal(PastingTest):
                 return steps + "".join(form.replace(" by ann", "").replace(', "who": "ann"', "").format(*one)
                                        for one in others)
             self.use(rules, "Lock, Kelpie")
-            self.write({"a": log(("WARN", "app.lock", "slow"), ("WARN", "app.lock", "busy"), ("INFO", "app.db", "up"),
-                                 ("INFO", "app.db", "down"), ("INFO", "app.lock", "ready"),
-                                 ("INFO", "app.lock", "idle")),
-                        "rare": log(("WARN", "app.web", "odd"), ("INFO", "app.db", "full")),
-                        "new": log(("INFO", "app.lock", "stolen"))})
+            self.write({"a": log(("NOTICE", "app.lock", "slow"), ("NOTICE", "app.lock", "busy"),
+                                 ("INFO", "app.db", "up"), ("INFO", "app.db", "down"), ("INFO", "app.lock", "ready"),
+                                 ("INFO", "app.lock", "idle"), ("WARN", "app.db", "late"), ("WARN", "app.web", "hot")),
+                        "rare": log(("NOTICE", "app.web", "odd"), ("INFO", "app.db", "full")),
+                        "new": log(("INFO", "app.lock", "stolen")), "trouble": log(("WARN", "app.lock", "stolen"))})
             self.paste(self.check(3, "a", *CHECK))
             self.check(0, "a", "rare", *CHECK)
             self.check(3, "new", *CHECK)
+            self.check(3, "trouble", *CHECK)
+
+    def test_a_path_that_differs_between_runs_is_a_value(self):
+        self.use(BY_OP)
+        self.write({run: f"10:00:00 data folder: /var/runs/{run}/data\n" + GOOD for run in "abc"})
+        self.paste(self.check(3, "a", "b", *CHECK))
+        self.check(0, "c", *CHECK)
 
     def test_a_level_that_writes_what_rules_read_gets_no_pattern(self):
         def log(*debugging):

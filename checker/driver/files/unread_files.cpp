@@ -49,9 +49,13 @@ std::string IgnoredFilesText(const std::vector<std::string>& patterns) {
   return "\nIgnoredFiles == {" + trace::Joined(patterns, ", ", quoted) + "}";
 }
 
-// Whether a rule takes one of its lines. What follows an error is no text.
+// Whether a rule takes a line of the file, or of a file in the folder. What follows an error is no text.
 bool HasStepLine(const std::string& path, TraceInput& input) {
   std::error_code ignored;
+  for (std::filesystem::recursive_directory_iterator entry(path, ignored), end; entry != end;
+       entry.increment(ignored)) {
+    if (entry->is_regular_file(ignored) && HasStepLine(entry->path().string(), input)) return true;
+  }
   if (!std::filesystem::is_regular_file(path, ignored) || !trace::file::MayBeLog(path)) return false;
   const trace::file::ReaderOptions& of_logs = input.reading().lanes.reader;
   trace::Result<trace::file::TraceReader> reader =
@@ -99,7 +103,10 @@ void OfferIgnoredFiles(LogSurvey& survey, Attempt& attempt) {
       if (!is_about_entry) continue;
       const bool has_steps = with_steps.contains(doubt.place.file);
       if (has_steps) doubt.message = "the file was not read because of its name, although a rule takes lines of it";
-      if (has_steps && !reads_others) {
+      if (has_steps && doubt.is(trace::DoubtKind::kUnreadFolder)) {
+        doubt.message = "the subfolder was not read, although a rule takes lines of its files";
+        doubt.cure = "move its logs beside the others; if they are of another run, move it out of this folder";
+      } else if (has_steps && !reads_others) {
         doubt.cure = "name the file like the other logs";
       } else if (has_steps || unread.contains(doubt.place.file)) {
         doubt.cure = "say in the mapping which files and subfolders are no logs" +

@@ -89,11 +89,13 @@ void AddLoggerTests(const LineField& field, std::vector<LineTest>& sources) {
 // Some loggers have names for these fields that also occur as names of data.
 std::vector<LineTest> SourcesOfLine(const LineFields& fields, const std::set<std::string>& label_keys) {
   std::vector<LineTest> sources;
+  bool has_level = false;
   for (const LineField& field : fields.all) {
     const bool is_letter = field.name == "s" && field.text.size() == 1 && trace::IsUpper(field.text.front());
-    if (IsLevelField(field.name) || is_letter) sources.push_back(TestOfValue(field));
+    if (!IsLevelField(field.name) && !is_letter) continue;
+    has_level = true;
+    if (!IsLevelOfTrouble(field.text)) sources.push_back(TestOfValue(field));
   }
-  const bool has_level = !sources.empty();
   for (const LineField& field : fields.all) {
     const bool may_be_logger = has_level && (field.expression == "event.target" || field.expression == "event.c");
     if (field.is_string && (IsLoggerField(field.name) || may_be_logger)) AddLoggerTests(field, sources);

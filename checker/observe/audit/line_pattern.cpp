@@ -201,7 +201,7 @@ TextPatterns PatternsOfPieces(const PatternPieces& pieces, std::string_view text
     return last + 1 < pieces.size() ? PatternOfPieces(std::span(pieces).first(last + 2)) : "";
   };
   const std::size_t level = FindLevelPiece(pieces);
-  patterns.of_level = head(level);
+  patterns.of_level = level < pieces.size() && IsLevelOfTrouble(pieces[level].text) ? "" : head(level);
   patterns.of_logger = head(FindLoggerPiece(pieces, level));
   return patterns;
 }
@@ -346,6 +346,11 @@ bool IsLevelWord(std::string_view word) {
       " trace debug info notice note log warn warning error severe critical crit fatal panic fine finer finest trc dbg "
       "inf wrn err ";
   return PlaceInNames(kLevels, word) != std::string_view::npos;
+}
+
+bool IsLevelOfTrouble(std::string_view level) {
+  constexpr std::string_view kLevels = " w warn warning wrn e err error severe critical crit f fatal panic ";
+  return level == "#" || PlaceInNames(kLevels, level) != std::string_view::npos;
 }
 
 std::size_t RankAsMessageField(std::string_view name) {

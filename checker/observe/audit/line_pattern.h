@@ -53,6 +53,8 @@ using MessageForm = std::vector<std::string>;
 [[nodiscard]] bool IsLevelField(std::string_view name);
 [[nodiscard]] bool IsLoggerField(std::string_view name);
 [[nodiscard]] bool IsLevelWord(std::string_view word);
+// A warning or worse. A fault is likely to show there in new words, so no pattern stands for such a level.
+[[nodiscard]] bool IsLevelOfTrouble(std::string_view level);
 // 0 for `msg`, and more for less likely names of the field that says what happened. SIZE_MAX for any other name.
 [[nodiscard]] std::size_t RankAsMessageField(std::string_view name);
 

@@ -53,12 +53,14 @@ std::vector<KindEntry> JoinEntries(std::vector<KindEntry> entries) {
   return joined;
 }
 
-// How many kinds must differ only in the word after `before` to show that it is a name. It may also be what happened.
-std::size_t CountOfNamesMin(const std::string& before) {
+// How many kinds must differ only in this word to show that it is a name. It may also be what happened.
+std::size_t CountOfNamesMin(const std::string& word, const std::string& before) {
+  constexpr std::size_t kForPath = 2;
   constexpr std::size_t kAfterIntroduction = 5;
   constexpr std::size_t kElsewhere = 25;
   constexpr std::string_view kIntroductions = " for by from to of as at in on named user host client table key file ";
   const bool is_introduced = kIntroductions.find(" " + PlainName(before) + " ") != std::string_view::npos;
+  if (std::ranges::count(word, '/') > 2) return kForPath;
   return is_introduced ? kAfterIntroduction : kElsewhere;
 }
 
@@ -80,9 +82,10 @@ std::vector<std::pair<LineTest, std::size_t>> WiderTests(const LineTest& test) {
   for (std::size_t i = 0; std::ssize(words) >= kWordsMin && i < words.size(); ++i) {
     const auto [begin, size] = words[i];
     const bool follows_word = i > 0 && words[i - 1].first + words[i - 1].second + 1 == begin;
+    std::string word = pattern.substr(begin, size);
     wider.emplace_back(LineTest{test.field, std::string(pattern).replace(begin, size, R"(\S+)")},
-                       CountOfNamesMin(follows_word ? before : ""));
-    before = pattern.substr(begin, size);
+                       CountOfNamesMin(word, follows_word ? before : ""));
+    before = std::move(word);
   }
   return wider;
 }
