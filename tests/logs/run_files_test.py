@@ -40,6 +40,14 @@ class RunFilesTest(EvidenceTest):
             self.use({}, line)
             self.check(exit_code, *RUN)
 
+    def test_the_pasted_line_never_hides_a_subfolder_with_steps(self):
+        self.use({"run/a.log": holds("ann", 1, 9), "run/b/logs/b.log": holds("bob", 5, 7), "run/data/dump": "x"})
+        line = self.offered()
+        self.assertEqual(line, 'IgnoredFiles == {"data"}')
+        self.use({}, line)
+        self.assertEqual([doubt["code"] for doubt in self.check_json(2, *RUN)["doubts"] if doubt["class"] == "doubt"],
+                         ["unread-folder"])
+
     def test_a_pattern_covers_the_parts_of_a_log(self):
         self.use({"run/a.log": holds("ann", 1, 2), "run/gc.log": "pause\n", "run/gc.log.1": "pause\n"},
                  'IgnoredFiles == {"gc.log"}')
