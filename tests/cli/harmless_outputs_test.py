@@ -71,7 +71,7 @@ class Replacing(OutputsTest):
                 for text in (self.FOREIGN[0], self.FOREIGN[1 + number % (len(self.FOREIGN) - 1)]):
                     self.write({"out": text})
                     before = self.files()
-                    self.assertRegex(self.run_verb(3, *command, "out"), r"\[cannot-write].*\nhint: .*remove")
+                    self.assertRegex(self.run_verb(3, *command, "out"), r"\[cannot-write].*\n +hint: .*remove")
                     self.assertEqual(self.files(), before)
 
     def test_tlc_replaces_its_dumps_and_no_log(self):

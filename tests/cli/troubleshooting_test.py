@@ -55,7 +55,7 @@ CASES = [
     ("check late --map M.tla",),
 ]
 # Other tests provoke these, at a greater cost. Here they must only be in the sources.
-COSTLY = ("command/bench/*.py", "trace/value/doubt_kinds.def", "checker/refine/order/all_orders.cpp",
+COSTLY = ("command/bench/*.py", "trace/value/doubt_kinds.def", "checker/refine/order/round/live_orders.cpp",
           "checker/cli/progress_display.cpp")
 
 

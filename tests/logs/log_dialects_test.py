@@ -35,6 +35,7 @@ class StackTraces(LogTest):
         self.expect(0, log, "checked 4 events", strict=False, options=self.NO_STEPS)
 
     def test_between_lines(self):
+        self.write(mapping(LOCK_RULES + 'IgnoredLines == event.text = "Traceback (most recent call last):"'))
         for form in (JSON, "10:00:00 INFO op=OP who=WHO"):
             for trace in TRACES:
                 self.expect_text(lines(form, GOOD[:1]) + trace + lines(form, GOOD[1:]))

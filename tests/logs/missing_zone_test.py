@@ -94,7 +94,8 @@ class MissingZone(LogTest):
             self.write(mapping(LOCK_RULES + keys, BY_STAMPS))
             text = self.run_folder(1, {"ann.log": stamped([1 - HOUR], GOOD[1:], form), "bob.log": bob})
             self.assertRegex(text, r"as UTC-1 the log violates at \S*bob.log:3")
-            self.assertEqual(text.count(DOUBT), 1, text)
+            self.assertEqual(text.count("[settled-guess]"), 1, text)
+            self.assertNotIn(DOUBT, text)
             if not keys:
                 self.assertIn("violated at event 4 (bob.log:3)", text)
 

@@ -13,7 +13,7 @@ import unittest
 from pathlib import Path
 from unittest import mock
 
-from evidence_fixture import run_verb
+from evidence_fixture import guess_of, run_verb
 from entities.spark.spark_fixture import ACCOUNTS, account_lines, compact_json, findings_of
 from entities.spark.spark_stages import KELPIE, MAP, StagesTest, spark
 
@@ -75,7 +75,7 @@ class SparkJob(StagesTest):
         exit_code, output = self.finish(self.partition("logs/app.log"), "--json")
         self.assertEqual(exit_code, 2, output)
         for result in (json.loads(output)["checks"][0], self.check_json(1, "logs/app.log", *MAP)):
-            self.assertEqual([doubt["code"] for doubt in result["doubts"]], ["missing-part"])
+            self.assertEqual([guess_of(doubt) for doubt in result["doubts"]], ["missing-part"])
 
     def test_entity_start_counts_the_lines_of_all_parts(self):
         start = 'EntityStart == stage = "open" /\\ balance = 0 /\\ LineNumber <= 152\nEntityDone'
