@@ -546,9 +546,9 @@ class SparkJob(StagesTest):
 
     def test_a_line_far_behind_the_time_of_the_log_has_the_doubt_of_one_check(self) -> None:
         self.write(files(), {"t.log": stamped(*holds(200, range(0)), (7, "begin", "late"))})
-        (warning,) = re.findall(r"note: (.*\[settled-guess\])", self.check(0, *CHECK))
+        (cause,) = re.findall(r"note: (.*) \[settled-guess\]", self.check(0, *CHECK))
         exit_code, output = self.finish(self.partition("t.log", options=CHECK[1:], part_count=3))
-        self.assertEqual((exit_code, warning in output), (2, True), output)
+        self.assertEqual((exit_code, f"{cause} [behind-clock]" in output), (2, True), output)
 
     def test_a_deadline_begins_at_the_time_of_a_late_line(self) -> None:
         self.write(files(), {"t.log": stamped(*holds(11, range(0)), (7, "begin", "late"),
