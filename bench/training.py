@@ -64,7 +64,7 @@ class Training:
 
     def searches(self) -> None:
         self.script(BENCH / "orders.py", "--scale", self.scale / 2)
-        self.script(BENCH / "timeouts.py", "transactions|limiter", "--scale", self.scale / 2)
+        self.script(BENCH / "timeouts.py", "stack|transactions|limiter", "--scale", self.scale / 2)
         self.script(BENCH / "hidden_steps.py", "bound|liveness")
         self.script(BENCH / "real_servers.py")
 

@@ -24,7 +24,7 @@ kelpie_room(checker/refine
     explain/offenders.cpp explain/last_held.cpp explain/abridged_text.cpp
     explain/waiting.cpp explain/claimed_steps.cpp explain/blocked_actions.cpp explain/forced_steps.cpp
     footprint/access.cpp footprint/access_collector.cpp footprint/hidden_parts.cpp footprint/relaxed_step.cpp
-    footprint/fixed_domain.cpp footprint/term_evaluator.cpp
+    footprint/fixed_domain.cpp footprint/term_evaluator.cpp footprint/value_flow.cpp
     order/refute/access_index.cpp order/all_orders.cpp order/refute/factored_frontier.cpp order/footprint.cpp
     order/item_reader.cpp
     order/order_check.cpp order/order_items.cpp order/order_search.cpp order/order_split.cpp order/order_walk.cpp
@@ -32,7 +32,7 @@ kelpie_room(checker/refine
     order/refute/focus_search.cpp
     order/part/guessed_descent.cpp order/part/known_failures.cpp order/outlook/look_ahead.cpp order/part/order_guess.cpp
     order/part/part_order.cpp
-    order/outlook/path_outlook.cpp order/refute/pending_stepper.cpp order/part/twins.cpp
+    order/refute/merged_refuter.cpp order/outlook/path_outlook.cpp order/refute/pending_stepper.cpp order/part/twins.cpp
     order/window_search.cpp
     order/round/finders.cpp order/round/inquiry.cpp order/round/live_orders.cpp order/round/refutations.cpp
     order/liveness/last_states.cpp order/liveness/liveness_search.cpp order/liveness/obligation_slot.cpp

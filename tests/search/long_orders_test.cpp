@@ -134,7 +134,7 @@ TEST_F(LongOrdersTest, AWrongValueAmongVersionedRowsCostsOneStepForEachEvent) {
   EXPECT_EQ(result["events"], 3'000);
 }
 
-// In each round five workers insert at once, and then remove at once. The proof lists the orders of each round.
+// In each round twelve workers insert at once, and then remove at once.
 TEST_F(LongOrdersTest, AValueThatOvertakesAnotherInAQueueIsFound) {
   Spec(R"(VARIABLE q
 Init == q = <<>>
@@ -150,8 +150,8 @@ Next == \E v \in Nat : Put(v) \/ Get(v))");
       lines += json{{"kind", "return"}, {"operation", std::to_string(v)}}.dump() + "\n";
   };
   for (int first = 100; first <= 500; first += 100) {
-    overlap("Put", first, 5);
-    overlap("Get", first, 5);
+    overlap("Put", first, 12);
+    overlap("Get", first, 12);
   }
   overlap("Put", 1, 1);
   overlap("Put", 2, 1);
@@ -163,7 +163,7 @@ Next == \E v \in Nat : Put(v) \/ Get(v))");
   overlap("Get", 1, 1);
   const json result = Result(lines, {"--repairs", "0"});
   EXPECT_EQ(result["verdict"], "violates") << result["text"];
-  EXPECT_EQ(result["failed_at"], 5 * 20 + 6);
+  EXPECT_EQ(result["failed_at"], 5 * 48 + 6);
 }
 
 TEST_F(LongOrdersTest, AnInvariantOfOneRowIsRefutedBesideOneOverAllRows) {

@@ -225,8 +225,10 @@ Next == Get(list) \/ \E v \in Int : Add(v))");
   const std::string calls = TimedOut("Add", 25);
   EXPECT_EQ(Text(calls + R"({"kind":"observe","updates":{"list":[20,3]}})").exit, 0);
   EXPECT_EQ(Text(calls + R"({"kind":"observe","updates":{"list":[99]}})", {"--max-cuts", "2000"}).exit, 1);
-  // The look-ahead cannot use a single entry of the list.
   const std::string entry = R"({"kind":"observe","updates":[{"path":["list",2],"value":99}]})";
+  EXPECT_EQ(Text(calls + entry, {"--max-cuts", "2000"}).exit, 1);
+  // The look-ahead cannot use a single entry of the list, and computed values are not merged.
+  Spec("VARIABLE list\nInit == list = <<>>\nAdd(v) == list' = Append(list, 2 * v)\nNext == \\E v \\in Int : Add(v)");
   const VerbRun run = Text(calls + entry, {"--max-cuts", "2000"});
   EXPECT_EQ(run.exit, 2);
   EXPECT_THAT(run.out, Mentions("25 operations", "unknown", "event 1"));

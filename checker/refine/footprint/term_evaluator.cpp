@@ -122,12 +122,27 @@ resolve::ExprId TermEvaluator::Write(const Term& term) {
   }
   edited_evaluator_.reset();
   known->second = writer_->Write(term);
+  ResetEvaluator();
+  return known->second;
+}
+
+void TermEvaluator::ResetEvaluator() {
   frame_.resize(editor_->program()->spec->variables.size());
   edited_evaluator_ = std::make_unique<eval::Evaluator>(editor_->program(), ConstantsOf(evaluator_),
                                                         eval::EvalOptions{.limits = evaluator_.options().limits,
                                                                           .outside = evaluator_.options().outside,
                                                                           .use_caches = evaluator_.uses_caches()});
-  return known->second;
+}
+
+bool TermEvaluator::Contains(const Term& set, const Value& value) {
+  const resolve::ExprId id = Write(set);
+  if (!id.is_valid()) return false;
+  edited_evaluator_.reset();
+  const std::uint32_t slot = editor_->AddVariable("(element)", {});
+  const resolve::ExprId membership = editor_->Add(resolve::Builtin::kIn, {editor_->Variable(slot, {}), id}, {});
+  ResetEvaluator();
+  frame_[slot] = value;
+  return edited_evaluator_->Holds(membership, &frame_).value_or(false);
 }
 
 bool TermEvaluator::IsDomainOf(const Term& set, std::uint32_t slot) {

@@ -34,6 +34,8 @@ class TermEvaluator {
   void AssumeReachable() { is_reachable_ = true; }
   // Whether the set is the domain of that variable in all states.
   [[nodiscard]] bool IsDomainOf(const Term& set, std::uint32_t slot);
+  // Whether a constant set, which may be infinite, is known to have the value.
+  [[nodiscard]] bool Contains(const Term& set, const eval::Value& value);
 
   [[nodiscard]] const Term& Expand(resolve::ExprId formula);
   // The branches of Next that the claim allows, or all for null. The claim stays valid until the next call.
@@ -57,6 +59,7 @@ class TermEvaluator {
 
  private:
   [[nodiscard]] eval::Value Construct(const Term& term);
+  void ResetEvaluator();
   [[nodiscard]] bool HasEnabled(const Term& term);
   // Invalid: the term cannot be evaluated with variables in place of its names.
   [[nodiscard]] resolve::ExprId Write(const Term& term);

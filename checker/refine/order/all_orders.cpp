@@ -33,6 +33,7 @@ constexpr std::array kRound = {
     // If it ends at an event.
     &kGuardedRefutation,
     &kLocalRefutation,
+    &kMergingRefutation,
     // If it has met too many hidden steps.
     &kHiddenStepFinder,
     &kAbstractRefutation,
@@ -121,9 +122,7 @@ void TakeFirstTurn(Inquiry& inquiry, Effort effort) {
 // Lets the next searches go on for longer where they get no further. Nothing: that would not help.
 std::optional<Retry> LengthenStall(Inquiry& inquiry, Effort& effort) {
   RefuterNotes& notes = inquiry.refuter_notes;
-  const std::optional<LimitReached>& limit = inquiry.last->result.limit;
-  const bool is_search_spent = limit && limit->is(LimitKind::kMaxCuts);
-  if (effort.stall_max == CutBudget::kUnlimited || (!is_search_spent && !notes.is_spent)) return std::nullopt;
+  if (effort.stall_max == CutBudget::kUnlimited || (!inquiry.is_search_spent() && !notes.is_spent)) return std::nullopt;
   const bool is_first = effort.stall_max == inquiry.thresholds.first_stall_max;
   // After a refutation the search only improves the report.
   if (inquiry.refutation && !is_first) return std::nullopt;

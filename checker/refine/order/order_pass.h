@@ -37,6 +37,7 @@ enum class OverlookedDependence : std::uint8_t {
   kOtherReaders,   // values are merged although a guard or a property reads them
   kWrongGuesses,   // a failure of the guesses refutes
   kHiddenBounds,   // a part refutes although it has met the bound of a hidden action
+  kInequalities,   // values are renamed to one although the specification requires them to differ
   kLostStores,     // a store with an unknown outcome overwrites a value for certain
   kGuardedStores,  // so does a store that only some branches of its step have
   kSecondStores,   // of two stores of a step into one path, only the first counts
@@ -70,8 +71,9 @@ struct OrderSetup {
   std::set<std::uint64_t> unanswered_calls = {};
   // Sorted by item. The search tries this order first, so a choice that shows only after many windows is right.
   std::vector<Overtaking> overtakings = {};
-  bool is_audited = true;        // false only in tests of the audits
-  bool reduces_at_once = false;  // for tests: the reductions of a hard search apply to every search
+  bool is_audited = true;                    // false only in tests of the audits
+  bool reduces_at_once = false;              // for tests: the reductions of a hard search apply to every search
+  std::uint64_t refuted_event = UINT64_MAX;  // no order gets past it, so guesses must not rest on it or on later events
   std::uint64_t sweep_stall = OrderThresholds().sweep_stall;  // CheckAllOrders sets it from its thresholds
 
   [[nodiscard]] bool starts_in_init() const { return !budget.start && !budget.log_start; }

@@ -51,6 +51,8 @@ struct CutBudget {
   // must reach only `goal`, which is no later.
   ItemId horizon = kNoItem;
   ItemId goal = kNoItem;
+  // The item before the horizon is suspected to fail, so ReachableStates::AllRejectInLane is tried before the search.
+  bool has_suspect = false;
   // Of the directed search of a first turn: the eval::WorkMeter at its beginning. Such a search is given up when it has
   // been stuck for longer than it has advanced.
   std::optional<std::uint64_t> turn_begin_ns = std::nullopt;

@@ -184,6 +184,12 @@ PartSearch::Attempt PartSearch::AttemptFrom(const eval::State& initial) {
   const ConfigId root = Root(initial);
   if (root >= known_count) graph_.ForgetStall();
   Attempt attempt{.config = root, .effort = budget_.left(), .is_from_root = true, .is_guess_due = problem_.setup.reduces_at_once};
+  if (const LocalId suspect = budget_.has_suspect ? order_.LocalOf(budget_.horizon - 1) : kNoLocal;
+      suspect < order_.size() && order_[suspect].item + 1 == budget_.horizon && problem_.try_steps) {
+    const Twins twins(problem_, order_);
+    if (ReachableStates(problem_, order_, twins, initial).AllRejectInLane(order_, twins, suspect, budget_))
+      failures_.NoteUnreachable(root, order_[suspect].item);
+  }
   if (problem_.setup.sweep_stall == 0 && has_reductions_ && order_.has_spares()) {
     attempt.is_guess_due = false;
     attempt.is_sweep_due = true;

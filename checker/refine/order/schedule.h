@@ -31,6 +31,7 @@ enum class PassKind : std::uint8_t {
   kFindLiveOrder,
   kRefuteWithAllGuards,
   kRefuteLocally,
+  kRefuteByMerging,
   kFindHiddenSteps,
   kRefuteByAbstraction,
 };

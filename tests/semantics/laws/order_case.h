@@ -67,6 +67,9 @@ struct OrderCase {
 // The same with hidden steps in parts, and around a focus. The suspect is the property that the listed steps break.
 [[nodiscard]] bool IsRefutedLocally(const OrderCase& one, std::optional<std::uint64_t> focus, std::uint64_t radius,
                                     std::uint64_t window, std::uint64_t cuts_max = 1'000'000);
+// The event that no order gets past once the copied values are merged; 0: there is none.
+[[nodiscard]] std::uint64_t RefuteByMerging(const OrderCase& one, std::uint64_t focus,
+                                            refine::OverlookedDependence overlooked = {});
 // The event that no order gets past in the abstraction; 0: there is none.
 [[nodiscard]] std::uint64_t RefuteByAbstraction(const OrderCase& one, refine::OverlookedDependence overlooked = {});
 // The order of the list alone, which is what `check` walks first: what it accepts conforms.

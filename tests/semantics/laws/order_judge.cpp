@@ -9,6 +9,7 @@
 #include "checker/refine/checker.h"
 #include "checker/refine/order/all_orders.h"
 #include "checker/refine/order/order_check.h"
+#include "checker/refine/order/refute/merged_refuter.h"
 #include "checker/refine/order/refute/refuter.h"
 #include "tests/semantics/laws/order_case.h"
 #include "trace/file/json_read.h"
@@ -193,6 +194,12 @@ bool IsRefutedLocally(const OrderCase& one, std::optional<std::uint64_t> focus, 
   refine::Refuter refuter(setup, {.window = window, .relaxation = relaxation, .cuts_max = cuts_max});
   FeedPass(refuter, one);
   return refuter.Finish().has_value();
+}
+
+std::uint64_t RefuteByMerging(const OrderCase& one, std::uint64_t focus, refine::OverlookedDependence overlooked) {
+  refine::MergedRefuter refuter(SetupOf(one, overlooked), focus);
+  FeedPass(refuter, one);
+  return refuter.Finish().value_or(refine::EventReference()).index;
 }
 
 std::uint64_t RefuteByAbstraction(const OrderCase& one, refine::OverlookedDependence overlooked) {

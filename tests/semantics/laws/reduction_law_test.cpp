@@ -99,6 +99,31 @@ TEST(ReductionLaws, AViolationIsFoundWhereTheRefuterGivesUp) {
   EXPECT_EQ(actual.failed_at, expected.failed_at);
 }
 
+TEST(ReductionLaws, WhatIsRefutedByMergingHasNoOrder) {
+  int refuted_count = 0;
+  const bool are_fixed = ForEachCase([&](const OrderCase& one, const Judgement& expected, std::uint64_t seed) {
+    const bool violates = expected.verdict == Verdict::kViolates;
+    const std::uint64_t refuted = RefuteByMerging(one, violates ? expected.failed_at : one.events.size() - seed % 3);
+    if (refuted == 0) return;
+    ++refuted_count;
+    EXPECT_TRUE(violates);
+    EXPECT_GE(refuted, expected.failed_at);
+  });
+  if (!are_fixed) return;
+  EXPECT_GT(refuted_count, 20);
+}
+
+TEST(ReductionLaws, MergingDespiteAnInequalityGivesAWrongVerdict) {
+  for (std::uint64_t seed = 1; seed <= 20'000; ++seed) {
+    const OrderCase one = Reduced(WorkloadCase(seed));
+    if (RefuteByMerging(one, one.events.size(), OverlookedDependence::kInequalities) == 0) continue;
+    if (JudgeAllOrders(one).verdict != Verdict::kConforms) continue;
+    EXPECT_EQ(RefuteByMerging(one, one.events.size()), 0) << one.Text();
+    return;
+  }
+  FAIL() << "nothing was noticed";
+}
+
 class UnsoundReduction : public testing::TestWithParam<OverlookedDependence> {};
 
 TEST_P(UnsoundReduction, GivesAWrongVerdict) {
@@ -215,6 +240,52 @@ TEST(ReductionConditions, ValuesThatAGuardOrAPropertyReadsStayApart) {
         CaseOf(appends + end, {{"a", "Add", V(1)}, {"b", "Add", V(2)}, {"a", "End", Json::object(), {1}}});
     EXPECT_EQ(JudgeByOrderCheck(one).verdict, Verdict::kConforms) << end;
   }
+}
+
+// The run puts 1 to 4 into the queue, and then takes End.
+OrderCase QueueThatEndsWith(const std::string& guard, Verdict verdict) {
+  return CaseOf(R"(VARIABLE q
+Init == q = <<>>
+Put(v) == q' = Append(q, v)
+RECURSIVE Sum(_)
+Sum(s) == IF s = <<>> THEN 0 ELSE Head(s) + Sum(Tail(s))
+End == q' = <<>> /\ Len(q) > 3 /\ )" +
+                    guard + "\nNext == End \\/ \\E v \\in 1..4 : Put(v)",
+                {{"a", "Put", V(1)}, {"a", "Put", V(2)}, {"a", "Put", V(3)}, {"a", "Put", V(4)}, {"a", "End"}},
+                verdict);
+}
+
+TEST(ReductionConditions, ValuesThatAStepInspectsAreNotMerged) {
+  for (const char* guard : {"q[3] # q[4]",
+                            "~(q[3] = q[4])",
+                            "q[3] \\notin {q[4]}",
+                            "q[3] < q[4]",
+                            "q[q[3]] # q[1]",
+                            "Sum(q) = 10",
+                            "q[3] = 3",
+                            "q[3] # 1",
+                            "q[3] \\in 3..9",
+                            "q[3] \\notin 1..2",
+                            "Len(q) = q[4]",
+                            "(q[3] = q[4] => FALSE)",
+                            "IF q[3] = q[4] THEN FALSE ELSE TRUE",
+                            "(q[3] = q[4]) = FALSE",
+                            "Cardinality({q[3], q[4]}) = 2",
+                            "{q[3]} \\ {q[4]} # {}",
+                            "{q[3]} \\cap {q[4]} = {}",
+                            "<<5, 6, 7>>[q[3]] = 7",
+                            "Tail(q) # SubSeq(q, 1, 3)",
+                            "DOMAIN (q[3] :> 0) = {3}",
+                            R"(\A v \in 1..4 : \E i \in DOMAIN q : q[i] = v)",
+                            "\\E v \\in 3..4 : v = q[3]",
+                            "~\\E v \\in 1..2 : v = q[3]",
+                            "Len(SelectSeq(q, LAMBDA v : v = q[3])) = 1",
+                            "ToString(q[3]) = \"3\"",
+                            "~ENABLED (q[3] = q[4] /\\ q' = q)",
+                            R"(<<q[1], q[3]>> \in {1} \X {3})"}) {
+    EXPECT_EQ(RefuteByMerging(QueueThatEndsWith(guard, Verdict::kConforms), 5), 0) << guard;
+  }
+  EXPECT_EQ(RefuteByMerging(QueueThatEndsWith("Len(q) = 3 /\\ q[1] = q[2]", Verdict::kViolates), 5), 5);
 }
 
 // Close has to wait for Leave, which follows Enter and is beyond the window.

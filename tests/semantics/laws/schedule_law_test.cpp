@@ -108,8 +108,8 @@ TEST(ScheduleLaws, EveryPassIsReachedAndAgreesWithAllOrders) {
   if (!seeds.are_fixed()) return;
   EXPECT_LT(undecided_count, seeds.count() / 4);
   reached.Expect(PassKind::kFindOrder, Finding::kFound);
-  for (const PassKind kind :
-       {PassKind::kRefuteCanonical, PassKind::kFindOrder, PassKind::kRefuteWithAllGuards, PassKind::kRefuteLocally}) {
+  for (const PassKind kind : {PassKind::kRefuteCanonical, PassKind::kFindOrder, PassKind::kRefuteWithAllGuards,
+                              PassKind::kRefuteLocally, PassKind::kRefuteByMerging}) {
     reached.Expect(kind, Finding::kRefuted);
     reached.Expect(kind, Finding::kUndecided);
     reached.ExpectExit(kind);

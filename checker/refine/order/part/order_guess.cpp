@@ -56,11 +56,14 @@ std::vector<Value> MentionedBy(const observe::Observation& event) {
 OrderGuess::OrderGuess(const OrderProblem& problem, const PartOrder& order, ConfigGraph& graph, const Twins& twins)
     : problem_(problem), order_(order), graph_(graph), twins_(twins), items_(order.size()) {
   std::vector<Value> values;  // in the order of their first mentions
+  LocalId refuted = kNoLocal;
   for (LocalId local = 0; local < order.size(); ++local) {
     const Frontier& first = first_steps_.emplace_back(Step(*problem.probe_state, local));
     items_[local].role = first.empty()                                                ? Role::kGuarded
                          : eval::SameState(first.front().state, *problem.probe_state) ? Role::kOther
                                                                                       : Role::kWriter;
+    if (problem.items[order[local].item].where.index == problem.setup.refuted_event) refuted = local;
+    if (refuted == local || (refuted != kNoLocal && order.Precedes(refuted, local))) continue;
     for (const Value& value : MentionedBy(problem.items[order[local].item].observation)) {
       std::vector<LocalId>& mentions = mentions_[value];
       if (mentions.empty()) values.push_back(value);

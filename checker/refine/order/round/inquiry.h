@@ -47,6 +47,7 @@ struct RefuterNotes {
   // each other's orders, so each gets only one pass.
   std::set<std::string> tried_properties;
   std::pair<std::uint64_t, Effort> local_attempt;  // the last focus and effort, which determine the result
+  std::uint64_t merged_focus = 0;                  // the last one of the MergedRefuter
   bool has_abandoned = false;                      // with all guards it has left a part undecided
   bool is_spent = false;
   bool has_late_race = false;
@@ -62,6 +63,10 @@ struct Inquiry {
   [[nodiscard]] bool is_overdue() const;
   [[nodiscard]] bool is_still_written() const { return setup.budget.orders.is_still_written; }
   [[nodiscard]] bool is_refuting_over() const { return refutation || read_end == ReadEnd::kFailed || is_overdue(); }
+  // The last search for an order has run out of cuts.
+  [[nodiscard]] bool is_search_spent() const {
+    return last && last->result.limit && last->result.limit->is(LimitKind::kMaxCuts);
+  }
   // Requires: `furthest`.
   [[nodiscard]] const Explanation& suspect() const;
   [[nodiscard]] bool IsFurthestRefuted() const;

@@ -7,6 +7,7 @@
 #include "checker/refine/abstract/abstract_refuter.h"
 #include "checker/refine/first_turn.h"
 #include "checker/refine/furthest_line.h"
+#include "checker/refine/order/refute/merged_refuter.h"
 #include "checker/refine/order/round/scheduled_search.h"
 
 namespace kelpie::refine {
@@ -116,6 +117,26 @@ Finding RefuteCanonical(Inquiry& inquiry, const Effort& effort) {
   return RefuterFinding(inquiry);
 }
 
+// --- with merged values
+
+bool MayRefuteByMerging(const Inquiry& inquiry, const Effort& /*effort*/) {
+  return inquiry.furthest && !inquiry.is_refuting_over() && inquiry.is_search_spent() && !inquiry.is_still_written() &&
+         inquiry.suspect().check <= Check::kEffect &&
+         inquiry.refuter_notes.merged_focus != FirstUnexplained(inquiry.furthest->result);
+}
+
+Finding RefuteByMerging(Inquiry& inquiry, const Effort& /*effort*/) {
+  const std::uint64_t focus = FirstUnexplained(inquiry.furthest->result);
+  inquiry.refuter_notes.merged_focus = focus;
+  MergedRefuter refuter(inquiry.setup, focus);
+  if (const std::optional<EventReference> event = inquiry.ReadToRefute(refuter) ? refuter.Finish() : std::nullopt) {
+    inquiry.refutation = Refuter::Refutation{event};
+    inquiry.setup.refuted_event = event->index;
+  }
+  inquiry.refuter_work += refuter.work();
+  return RefuterFinding(inquiry);
+}
+
 // --- with any number of hidden steps
 
 // No retry changes its result, so one pass is enough.
@@ -140,6 +161,7 @@ const ScheduledSearch kCanonicalRefutation = {PassKind::kRefuteCanonical, MayRef
 const ScheduledSearch kGuardedRefutation = {PassKind::kRefuteWithAllGuards, MayRefuteWithAllGuards,
                                             RefuteWithAllGuards};
 const ScheduledSearch kLocalRefutation = {PassKind::kRefuteLocally, MayRefuteLocally, RefuteLocally};
+const ScheduledSearch kMergingRefutation = {PassKind::kRefuteByMerging, MayRefuteByMerging, RefuteByMerging};
 const ScheduledSearch kAbstractRefutation = {PassKind::kRefuteByAbstraction, MayRefuteByAbstraction,
                                              RefuteByAbstraction};
 

@@ -34,6 +34,8 @@ extern const ScheduledSearch kCanonicalRefutation;
 extern const ScheduledSearch kGuardedRefutation;
 // Of the furthest event, with the guards of the events near it.
 extern const ScheduledSearch kLocalRefutation;
+// Of the furthest event, with most copied values renamed to one.
+extern const ScheduledSearch kMergingRefutation;
 // With any number of hidden steps, by the AbstractRefuter.
 extern const ScheduledSearch kAbstractRefutation;
 

@@ -1,5 +1,6 @@
 #include "checker/refine/order/spares/reachable_states.h"
 
+#include <algorithm>
 #include <optional>
 #include <utility>
 
@@ -44,6 +45,51 @@ bool ReachableStates::AllReject(ItemId item, CutBudget& budget) {
     }
     if (expanded_count_ == states_.size()) return true;
     Expand(budget);
+  }
+  return false;
+}
+
+bool ReachableStates::Step(const Numbers& from, ItemId item, Numbers& to, CutBudget& budget) {
+  constexpr std::uint64_t kStepsMax = 4'096;
+  constexpr std::uint64_t kBudgetShares = 16;  // the search that follows a failure needs the others
+  for (const std::uint32_t state : from) {
+    ++budget.cuts;
+    std::optional<Frontier> successors = problem_.try_steps(states_.states()[state], item);
+    if (!successors || ++lane_step_count_ > std::min(kStepsMax, budget.left() / kBudgetShares)) return false;
+    for (Candidate& successor : *successors) to.insert(states_.Insert(std::move(successor.state)).first);
+  }
+  return true;
+}
+
+bool ReachableStates::Close(Numbers& states, const std::vector<ItemId>& items, CutBudget& budget) {
+  for (Numbers fresh = states; !fresh.empty();) {
+    Numbers next;
+    if (!std::ranges::all_of(items, [&](ItemId item) { return Step(fresh, item, next, budget); })) return false;
+    std::erase_if(next, [&](std::uint32_t state) { return !states.insert(state).second; });
+    fresh = std::move(next);
+  }
+  return true;
+}
+
+bool ReachableStates::AllRejectInLane(const PartOrder& order, const Twins& twins, LocalId local, CutBudget& budget) {
+  constexpr std::uint32_t kKeptMax = 8;
+  std::set<ItemId> of_others;
+  for (LocalId other = 0; other < order.size(); ++other) {
+    if (order[other].lane != order[local].lane) of_others.insert(order[twins.first_twin(other)].item);
+  }
+  std::vector<ItemId> between = changing_;
+  std::erase_if(between, [&](ItemId item) { return !of_others.contains(item); });
+  Numbers states = {0};
+  if (order.is_optional(local) || !Close(states, changing_, budget)) return false;
+  const std::vector<LocalId>& lane = order.lanes()[order[local].lane].locals;
+  const std::uint32_t last = order[local].position;
+  for (std::uint32_t position = last - std::min(last, kKeptMax); position <= last; ++position) {
+    const ItemId item = order[lane[position]].item;
+    if (!problem_.items[item].observation.is_seen) continue;
+    Numbers next;
+    if (!Step(states, item, next, budget) || !Close(next, between, budget)) return false;
+    if (next.empty()) return true;
+    states = std::move(next);
   }
   return false;
 }
