@@ -90,7 +90,7 @@ TEST_P(EachTie, ARunningProgramIsEndedWithItsGroup) {
   EXPECT_EQ(script.ReadAll(), "");
 }
 
-TEST(Process, ItCanBePausedAndResumed) {
+TEST(StartedProcess, ItCanBePausedAndResumed) {
   Script script(Tie::kDiesWithThread, "exec sleep 1000");
   EXPECT_TRUE(script.process.Pause());
   EXPECT_TRUE(script.process.Resume());
@@ -99,13 +99,13 @@ TEST(Process, ItCanBePausedAndResumed) {
   EXPECT_FALSE(script.process.Pause());
 }
 
-TEST(Process, ItDiesWithTheThreadThatStartedIt) {
+TEST(StartedProcess, ItDiesWithTheThreadThatStartedIt) {
   std::optional<Script> script;
   std::thread([&] { script.emplace(Tie::kDiesWithThread, "exec sleep 1000"); }).join();
   EXPECT_EQ(script->process.Wait().signal, SIGKILL);
 }
 
-TEST(Process, AFolderIsEnteredOrRefused) {
+TEST(StartedProcess, AFolderIsEnteredOrRefused) {
   const test::TempDir folder;
   EXPECT_EQ(Script(Tie::kGuarded, "pwd -P", {.folder = folder.path()}).ReadAll(),
             std::filesystem::canonical(folder.path()).string() + "\n");

@@ -195,7 +195,8 @@ class Deadlines(DeadlineTest):
         self.allow(300)
         for end, exit_code in ("10:01:00 PST", 0), ("10:06:00 PST", 1), ("18:01:00 UTC", 2):
             self.write({"t.log": text("2026-03-01 10:00:00 PST", f"2026-03-01 {end}")})
-            self.assertIn(GUESSED, self.check(exit_code, "t.log", "--map", "M.tla", "--checkpoint", "c", "--strict"))
+            self.assertIn(GUESSED if exit_code == 2 else "[guessed-zone]",
+                          self.check(exit_code, "t.log", "--map", "M.tla", "--checkpoint", "c", "--strict"))
         self.allow(300, rules=BY_ENTITY.replace('"finish"', f'"finish" /\\ clock > {EPOCH}'))
         self.expect(2, text("2026-03-01 10:00:00 PST", "2026-03-01 10:01:00 PST"), GUESSED)
 

@@ -21,7 +21,7 @@ constexpr const char* kRules = R"(  \/ event.msg = "put" /\ Write(event.key, eve
 
 TEST_F(ForeignLogTest, FieldsOfItsOwnAreArguments) {
   const std::string put = R"({"ts":1700000000.25,"level":"info","msg":"put","key":"x","val":1,"trace":null})";
-  const std::string got = R"({"ts":1.7e9,"msg":"got","key":"x","val":1,"took":0.25,"at":{"zone":[1.5,null]}})";
+  const std::string got = R"({"ts":1.8e9,"msg":"got","key":"x","val":1,"took":0.25,"at":{"zone":[1.5,null]}})";
   const VerbRun good = Run(put + "\n" + got + "\n", kRules);
   EXPECT_EQ(good.exit, 0) << good.out;
   EXPECT_EQ(good.json()["events"], 2);
