@@ -6,7 +6,7 @@ import re
 import unittest
 
 from entities.entity_deadlines_test import ACCEPT_LATE, BY_STAMP, RULES, failures_of, files, stamp, stamped
-from evidence_fixture import EvidenceTest, json_lines, mapping, run_verb
+from evidence_fixture import EvidenceTest, guess_of, json_lines, mapping, run_verb
 from seeds import assert_decided, for_each_seed
 
 SHORTEST, LONGEST = 9, 300
@@ -141,7 +141,8 @@ class SharedTime(EvidenceTest):
             with self.subTest(shortest=shortest, duration=duration):
                 self.use(holds, "<<>>", shortest=shortest)
                 self.write(log)
-                self.assertIn("behind-clock", self.check(exit_code, "all.log", "--map", "M.tla"))
+                doubts = self.check_json(exit_code, "all.log", "--map", "M.tla")["doubts"]
+                self.assertIn("behind-clock", map(guess_of, doubts))
                 self.check(exit_code, "/dev/stdin", "--map", "M.tla", input=log["all.log"])
                 self.merge_shards(exit_code, "all.log")
 
