@@ -23,8 +23,11 @@ class Explanations : public ::testing::TestWithParam<Refused> {
   // Without what differs from machine to machine.
   static std::string Plain(std::string text) {
     const std::string folder = Folder().string() + "/";
-    for (std::size_t at = text.find(folder); at != std::string::npos; at = text.find(folder, at))
+    for (std::size_t at = text.find(folder); at != std::string::npos; at = text.find(folder, at)) {
       text.erase(at, folder.size());
+      // A command quotes the path of a checkout that has a space.
+      if (at > 0 && text[at - 1] == '\'') text.erase(text.find('\'', at), 1).erase(at - 1, 1);
+    }
     return std::regex_replace(text, std::regex(" in [0-9.]+ m?s;"), ";");
   }
   static VerbRun Check(std::vector<std::string> more) {

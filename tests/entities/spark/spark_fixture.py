@@ -22,7 +22,7 @@ VARIABLE event
 LogFields == <<>>
 Entities == CASE event.op = "fee" -> AllEntities [] event.op = "move" -> {event.id, event.to} [] OTHER -> {event.id}
 EntityDone == stage = "closed"
-IgnoredLines == event.op = "heartbeat" \/ event.text = "panic: no"
+IgnoredLines == event.op = "heartbeat"
 Mapping ==
   \/ event.op = "open" /\ Open
   \/ event.op = "add" /\ Add(event.n) /\ balance' = event.left

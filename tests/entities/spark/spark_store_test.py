@@ -37,7 +37,8 @@ def draw_files(draw: random.Random, seed: int) -> dict[str, bytes]:
             line = {**line, "note": "\ufffd"}
         records.append(text_line(number, line) if is_text else compact_json([line]).replace("\\ufffd", "\ufffd"))
         if draw.random() < 0.015:
-            records[-1] += text_line(number, {"op": "heartbeat"}, "ERROR") * is_text + draw.choice(STACK_TRACES)
+            records[-1] += text_line(number, {"op": "heartbeat"}, "ERROR") * is_text
+            records[-1] += draw.choice(STACK_TRACES).removeprefix("panic: no\n\n")
     if draw.random() < 0.5:
         records.append(text_line(len(lines), {"op": "heartbeat", "note": '"cut'})[:-1] if is_text else '{"op":"clo')
     count = draw.randint(2, 4)
@@ -131,6 +132,7 @@ class SparkStore(StagesTest):
                     continue
                 is_it = f"Matches(event.text, {json.dumps(re.escape(text.strip()) + '$')})"
                 module = ACCOUNTS["spec/M.tla"].replace("KelpieEntities", "Kelpie")
+                module = module.replace("IgnoredLines == ", 'IgnoredLines == event.text = "panic: no" \\/ ')
                 module = module.replace("Entities == ", f'Entities == IF {is_it} THEN {{"never opened"}} ELSE ')
                 self.write({"spec/M.tla": module.replace("Mapping ==", f"Mapping ==\n  \\/ {is_it} /\\ Close")})
                 one = run_verb(self.folder, "check", "app.log", *MAP)
@@ -145,6 +147,13 @@ class SparkStore(StagesTest):
                         self.assertRegex(f"{exit_code} {output}",
                                          r"(?s)^3 .*whole or with --shard|^2 .*\[continued-line\]")
         self.assertGreaterEqual(taken_count, 4)
+
+    def test_a_crash_is_refused_as_in_one_check(self) -> None:
+        self.write({"app.log": "".join([*TEXT[:30], STACK_TRACES[3], *TEXT[30:]])})
+        exit_code, output = self.finish(self.partition())
+        self.assertEqual(exit_code, 3, output)
+        for text in output, self.check(3, "app.log", *MAP):
+            self.assertIn("app.log:31: error[other-line]", text)
 
     def test_an_error_beside_a_stack_trace_ends_the_job(self) -> None:
         self.write({"app.log": "".join([*TEXT[:30], STACK_TRACES[1], *TEXT[30:], text_line(99, {"op": "odd"})])})
