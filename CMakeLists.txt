@@ -23,6 +23,8 @@ set(CMAKE_INSTALL_RPATH "${CMAKE_BUILD_RPATH}")
 if(CMAKE_SYSTEM_NAME STREQUAL "Linux")
   # The packages put libraries there too. With this option the path also holds for the libraries that those load.
   add_link_options(LINKER:--disable-new-dtags)
+  # The hot libraries are linked whole, with instances of templates that nothing calls.
+  add_link_options(LINKER:--gc-sections)
 endif()
 
 if(NOT CMAKE_BUILD_TYPE)

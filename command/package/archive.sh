@@ -104,7 +104,7 @@ write_npm_manifest
 name=kelpie-$version-linux-$machine.tar.gz
 mv "$prefix" "$work/kelpie-$version"
 reproducible_tar -C "$work" --dereference --hard-dereference --mode=u+w,go-w,a+rX "kelpie-$version" |
-  gzip --no-name >"$work/$name"
+  gzip --best --no-name >"$work/$name"
 env -C "$work" sha256sum "$name" >"$work/$name.sha256"
 mkdir -p -- "$out"
 mv -- "$work/$name" "$work/$name.sha256" "$out/"
