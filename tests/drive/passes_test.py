@@ -73,7 +73,7 @@ class PassesTest(DriveTest):
     def test_guards_without_probes_are_named(self):
         self.counter(probes=["Add: n + k"])
         text = self.text(0, "--strict")
-        self.assertRegex(text, r"Reset .*: n > 0 \[unprobed-guard]")
+        self.assertRegex(text, r"Reset .*: n > 0 \[unlisted-probe]")
         self.assertEqual(text.count("not probed"), 1)
 
     def test_a_single_guard_is_probed(self):

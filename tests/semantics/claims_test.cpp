@@ -196,18 +196,19 @@ TEST_F(Claims, AValueOfAnotherKindIsBadInput) {
   expect_refusal(R"({"kind":"init","updates":{"x":"1","y":0}})");
 }
 
-TEST_F(Claims, AValueOfAnotherKindDisagreesWithTheStartPredicate) {
+TEST_F(Claims, AnotherValueDisagreesWithTheStartPredicateAndAnotherKindIsRefused) {
   Specify(R"(VARIABLES x, y
 Init == x = 0 /\ y = 0
 Reset == x' = 0 /\ y' = y
 Next == Reset
 Small == y = 0 /\ x \in {0, 1})");
   EXPECT_EQ(Run(R"({"action":"Reset","reads":{"x":1}})", {"--start", "Small"}).exit, 0);
-  for (const char* event : {R"({"action":"Reset","reads":{"x":"1"}})", R"({"kind":"init","updates":{"x":2}})"}) {
+  for (const char* event : {R"({"action":"Reset","reads":{"x":2}})", R"({"kind":"init","updates":{"x":2}})"}) {
     const VerbRun run = Run(event, {"--start", "Small"});
     EXPECT_EQ(run.exit, 1) << run.out << run.err;
     EXPECT_THAT(run.out, Mentions("no state", "Small"));
   }
+  EXPECT_EQ(Run(R"({"action":"Reset","reads":{"x":"1"}})", {"--start", "Small"}).exit, 3);
   const VerbRun refused = Run(R"({"kind":"init","updates":{"x":"1"}})", {"--start", "Small"});
   EXPECT_EQ(refused.exit, 3) << refused.out << refused.err;
   EXPECT_THAT(refused.out, HasSubstr("error[wrong-kind]"));
