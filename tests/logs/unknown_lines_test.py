@@ -93,6 +93,7 @@ class Refusal(PastingTest):
             self.paste(self.check(3, "a", *CHECK))
             self.check(0, "a", "rare", *CHECK)
             self.check(3, "new", *CHECK)
+            self.paste(self.check(3, "trouble", *CHECK))
             self.check(3, "trouble", *CHECK)
 
     def test_a_path_that_differs_between_runs_is_a_value(self):

@@ -201,7 +201,8 @@ TextPatterns PatternsOfPieces(const PatternPieces& pieces, std::string_view text
     return last + 1 < pieces.size() ? PatternOfPieces(std::span(pieces).first(last + 2)) : "";
   };
   const std::size_t level = FindLevelPiece(pieces);
-  patterns.of_level = level < pieces.size() && IsLevelOfTrouble(pieces[level].text) ? "" : head(level);
+  patterns.is_of_trouble = level < pieces.size() && IsLevelOfTrouble(pieces[level].text);
+  patterns.of_level = patterns.is_of_trouble ? "" : head(level);
   patterns.of_logger = head(FindLoggerPiece(pieces, level));
   return patterns;
 }

@@ -21,6 +21,7 @@ struct TextPatterns {
   // For all lines with its level, and with its level and logger. Empty: the line shows none.
   std::string of_level = {};
   std::string of_logger = {};
+  bool is_of_trouble = false;  // see IsLevelOfTrouble
 };
 
 // `label_keys`: the keys of pairs whose words are no values, besides those of a level and a message.

@@ -126,11 +126,21 @@ std::string FindReadValue(const LineKind& kind, const std::set<std::string>& val
   return longest;
 }
 
-void SuspectReadValues(const std::set<std::string>& values, std::vector<KindEntry>& entries) {
+bool IsOfTrouble(const LineKind& kind) {
+  return std::ranges::any_of(kind.fields.all, [&](const LineField& field) {
+    if (IsLevelField(field.name)) return IsLevelOfTrouble(field.text);
+    return kind.fields.is_text && field.name == "text" && PatternOfText(field.text, {}).is_of_trouble;
+  });
+}
+
+void SuspectNewKinds(const std::set<std::string>& values, std::vector<KindEntry>& entries) {
   for (KindEntry& entry : entries) {
-    const std::string value = entry.resemblance.reason.empty() ? FindReadValue(*entry.first, values) : "";
-    if (!value.empty())
+    if (!entry.resemblance.reason.empty()) continue;
+    if (const std::string value = FindReadValue(*entry.first, values); !value.empty()) {
       entry.resemblance = {.reason = "it is new, and rules have read its value " + value, .is_weak = true};
+    } else if (IsOfTrouble(*entry.first)) {
+      entry.resemblance = {.reason = "it is a new warning or error", .is_weak = true};
+    }
   }
 }
 
@@ -312,7 +322,7 @@ KindList ListKinds(std::span<const UnknownKinds* const> runs, bool is_addition) 
   const std::set<std::string> names = NamesAmong(values);
   const std::map<LineTests, std::vector<KindEntry*>> groups = GroupSentences(names, entries);
   SuspectFormsOfSteps(kept, names, entries);
-  if (is_addition) SuspectReadValues(values, entries);
+  if (is_addition) SuspectNewKinds(values, entries);
   SuspectCoveringEntries(kept, entries);
   for (const auto& [tests, group] : groups) KeepConstantCodes(group, names, kept);
   for (KindEntry& entry : entries) {
