@@ -341,7 +341,21 @@ class PastingLaw(PastingTest):
                 self.check(0, *correct, *CHECK)
             # A list can spare only the levels of the steps that it has seen.
             if given is not correct or not re.search("DEBUG.*cy", logs[faulty]):
-                self.assertIn("Probable steps, 1 line", self.check(3, faulty, *CHECK))
+                self.assert_only_suspects_are_probable(self.check(3, faulty, *CHECK), logs[faulty].splitlines())
+
+    def assert_only_suspects_are_probable(self, out, log):
+        """Besides the disguised step, these are the kinds of noise that have a warning, or the number of a step."""
+        def kind_of(line):
+            return next((words for words in Writer.NOISE if words in line.replace("_", " ")), line)
+
+        def number_of(line):
+            return re.findall(r"\d+", line)[-1:]
+        of_steps = [number_of(line) for line in log if re.search(r"\b(ann|bob)\b", line)]
+        doubtful = {kind_of(line) for line in log
+                    if kind_of(line) in Writer.NOISE and ("WARN" in line or number_of(line) in of_steps)}
+        listed = re.findall(r"(?m)^ +\d+  faulty\S*:(\d+) ", out.partition("Probable steps")[2].split("\n\n")[0])
+        self.assertEqual({kind_of(log[int(number) - 1]) for number in listed} - doubtful,
+                         {line for line in log if re.search(r"\bcy\b", line)}, out)
 
     def test_pasting_passes_correct_runs_and_no_faulty_one(self):
         for_each_seed(self, 20, self.law)
