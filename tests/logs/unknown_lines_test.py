@@ -96,6 +96,17 @@ class Refusal(PastingTest):
             self.paste(self.check(3, "trouble", *CHECK))
             self.check(3, "trouble", *CHECK)
 
+    def test_the_pattern_for_one_value_in_the_record_of_a_step_keeps_that_value(self):
+        def log(*answers):
+            return "".join(f"10:00:00 INFO sent the answer {{try:{i} who:ann {answer}}}\n"
+                           for i, answer in enumerate(("held:true", "held:freed", *answers)))
+        self.use(BY_WORDS.replace("lock acquired", "held:true").replace("lock released", "held:freed")
+                 .replace("by (", "who:("), "Lock, Kelpie")
+        self.write({"first": log("held:false"), "later": log("held:false", "held:false"), "faulty": log("held:yes")})
+        self.paste(self.check(3, "first", *CHECK).replace("\\* \\/", "\\/"))
+        self.check(0, "first", "later", *CHECK)
+        self.check(3, "faulty", *CHECK)
+
     def test_a_path_that_differs_between_runs_is_a_value(self):
         self.use(BY_OP)
         self.write({run: f"10:00:00 data folder: /var/runs/{run}/data\n" + GOOD for run in "abc"})

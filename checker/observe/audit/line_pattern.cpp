@@ -236,6 +236,10 @@ TextPatterns PatternOfText(std::string_view text, const std::set<std::string>& l
   return PatternsOfPieces(PiecesOfText(text, label_keys, {}), text, true);
 }
 
+std::string PatternOfWholeText(std::string_view text, const std::set<std::string>& names) {
+  return PatternOfPieces(PiecesOfText(text, {}, names)) + (ReadablePrefix(text).size() == text.size() ? "$" : "");
+}
+
 void AddLabelKeys(const std::string& pattern, std::set<std::string>& keys) {
   for (std::size_t at = pattern.find('='); at != std::string::npos; at = pattern.find('=', at + 1)) {
     const std::size_t value = pattern.find_first_not_of("\"(?:", at + 1);

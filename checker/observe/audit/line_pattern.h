@@ -26,6 +26,8 @@ struct TextPatterns {
 
 // `label_keys`: the keys of pairs whose words are no values, besides those of a level and a message.
 [[nodiscard]] TextPatterns PatternOfText(std::string_view text, const std::set<std::string>& label_keys);
+// The same for all of the text, also if it is long or ends in a printed record.
+[[nodiscard]] std::string PatternOfWholeText(std::string_view text, const std::set<std::string>& names);
 // Adds the keys whose words a pattern names, as in "op=get".
 void AddLabelKeys(const std::string& pattern, std::set<std::string>& keys);
 

@@ -244,8 +244,18 @@ std::vector<KindList::Condition> ChooseConditions(const std::vector<KindEntry>& 
   return conditions;
 }
 
+// A test that also has the end of the sentence, such as a printed record. Empty if even that holds for a step.
+LineTests NarrowerTests(const LineKind& kind, const std::set<std::string>& names,
+                        const std::vector<const LineKind*>& steps) {
+  const LineField* const sentence = SentenceOfKind(kind);
+  if (sentence == nullptr) return {};
+  const LineTests tests = {{sentence->expression, PatternOfWholeText(sentence->text, names)}};
+  return tests.front().Holds(kind.fields) && FindCovered(tests, steps) == nullptr ? tests : LineTests();
+}
+
 // Gives a reason to each entry whose condition would hide a step, or a line that resembles one.
-void SuspectCoveringEntries(const std::vector<const LineKind*>& steps, std::vector<KindEntry>& entries) {
+void SuspectCoveringEntries(const std::vector<const LineKind*>& steps, const std::set<std::string>& names,
+                            std::vector<KindEntry>& entries) {
   std::vector<const LineKind*> resembling;
   for (const KindEntry& entry : entries) {
     if (!entry.resemblance.reason.empty()) resembling.push_back(entry.first);
@@ -253,7 +263,7 @@ void SuspectCoveringEntries(const std::vector<const LineKind*>& steps, std::vect
   for (KindEntry& entry : entries) {
     const bool has_good_reason = !entry.resemblance.reason.empty() && !entry.resemblance.is_weak;
     if (const LineKind* const step = FindCovered(entry.tests, steps)) {
-      entry.tests.clear();
+      entry.tests = NarrowerTests(*entry.first, names, steps);
       if (has_good_reason) continue;
       const std::vector<Resemblance>& misses = entry.first->misses;
       entry.resemblance = step->rule < misses.size() ? misses[step->rule] : Resemblance();
@@ -323,7 +333,7 @@ KindList ListKinds(std::span<const UnknownKinds* const> runs, bool is_addition) 
   const std::map<LineTests, std::vector<KindEntry*>> groups = GroupSentences(names, entries);
   SuspectFormsOfSteps(kept, names, entries);
   if (is_addition) SuspectNewKinds(values, entries);
-  SuspectCoveringEntries(kept, entries);
+  SuspectCoveringEntries(kept, names, entries);
   for (const auto& [tests, group] : groups) KeepConstantCodes(group, names, kept);
   for (KindEntry& entry : entries) {
     if (!entry.resemblance.reason.empty()) kept.push_back(entry.first);
